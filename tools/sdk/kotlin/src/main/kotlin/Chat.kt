@@ -2,10 +2,13 @@ package parley.chat
 
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.CoroutineStart.UNDISPATCHED
 import kotlinx.coroutines.Deferred
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.channels.BufferOverflow
+import kotlinx.coroutines.channels.SendChannel
+import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.MutableSharedFlow
 import kotlinx.coroutines.flow.MutableStateFlow
@@ -22,6 +25,7 @@ import kotlinx.coroutines.flow.filter
 import kotlinx.coroutines.flow.filterIsInstance
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.future.future
+import kotlinx.coroutines.launch
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.runInterruptible
 import kotlinx.coroutines.sync.Mutex
@@ -37,8 +41,11 @@ import parley.chat.model.Message
 import parley.chat.model.SendMessageBody
 import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
+import parley.chat.model.SetPushBody
 import parley.chat.model.Upload
 import java.io.Closeable
+import java.io.File
+import java.io.OutputStream
 import java.util.concurrent.CompletableFuture
 import java.util.function.Consumer
 
@@ -61,8 +68,23 @@ class Chat private constructor(
     private val session = Session(url.trimEnd('/'), user, options, rows, login)
     private val sealed = SealedConversations(session, rows, tasks)
     private val inbox = Inbox(session, rows)
-    private val outbox = Outbox(session, rows, tasks, sealed, inbox::fill)
     private val http = Http(url.toHttpUrl(), options.client ?: defaultClient, { tasks.call { session.key(it) } })
+    private val uploads = Uploads(store.uploadFolder) { Backend(http.copy(url = session.address.toHttpUrl())) }
+    private val outbox: Outbox = Outbox(session, rows, tasks, sealed, uploads) { entry, sent ->
+        inbox.fill(sent)
+        if (isCaching) cache.of(sent.conversation).receiveAnswered(entry, sent.seq)
+    }
+    private val marks = ReadMarks(session, rows)
+    private val pushToken = PushToken(session, rows)
+    private val storesCache = options.cacheSize > 0 && store !is NoStore
+    private val cache: Cache = if (storesCache) {
+        Cache(session, rows, outbox, options.cacheSize, preloads = true)
+    } else {
+        rows.clear(CACHE)
+        Cache(session, Rows(NoStore(), emptyMap(), tasks), outbox, DEFAULT_CACHE_SIZE.toLong(), preloads = false)
+    }
+    private var isCaching = false
+    private val typedAt = HashMap<String, Long>()
     private val revoker = Logout(rows, http)
     private val received = MutableSharedFlow<ServerFrame>(0, MAX_UNREAD_FRAMES, BufferOverflow.DROP_OLDEST)
     private val resetCount = MutableStateFlow(0)
@@ -77,7 +99,11 @@ class Chat private constructor(
             session.online = null
             session.state.value = State(if (error.isWanted) State.Phase.CLOSED else State.Phase.REFUSED, error)
             outbox.abandon(error)
+            marks.abandon(error)
         }
+        if (storesCache) startCache()
+        tasks.spawn { marks.follow() }
+        tasks.spawn { pushToken.follow() }
         tasks.spawn { session.keepOnline() }
         tasks.spawn { inbox.acknowledge() }
         tasks.spawn { inbox.catchUp() }
@@ -122,22 +148,73 @@ class Chat private constructor(
     /** Every frame, such as typing and receipts. A slow collector loses the oldest. */
     override val frames: SharedFlow<ServerFrame> = received.asSharedFlow()
 
-    /** The user's list: pinned conversations first, and then the most recent. */
-    val conversations: Flow<List<Conversation>> = follow { ConversationList(session, outbox::writesToTimeline) }
+    /** The user's list: pinned conversations first, and then the most recent. It begins with the cache. */
+    val conversations: Flow<List<Conversation>> = follow { show(::listed) }
 
-    /** Returns the last messages, oldest first, with revisions, votes and annotations applied. */
+    /** The same list with display names. */
+    val list: Flow<List<ListRow>> = follow { show { listed()?.map(cache.list::named) } }
+
+    /** Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use. */
+    @JvmOverloads
+    fun window(to: String, pageSize: Int = 50, thread: Long? = null, at: Long? = null): Window {
+        require(pageSize > 0) { "pageSize must be at least 1, not $pageSize" }
+        requireSeq("thread", thread)
+        requireSeq("at", at)
+        startCache()
+        return Window(session, tasks, cache, sealed, idOf(to), pageSize, thread, at)
+    }
+
+    /**
+     * Returns the last messages, oldest first, with revisions, votes and annotations applied, and without the outbox.
+     *
+     * It begins with the node's state, or with the cache if the node cannot be reached.
+     */
     @JvmOverloads
     fun view(to: String, last: Int = 50): Flow<List<Message>> {
         require(last > 0) { "last must be at least 1, not $last" }
-        return follow { View(session, idOf(to), last) }
+        return follow {
+            val conversation = cache.of(idOf(to))
+            val pager = Pager(session, conversation, last, null)
+            var hasBegun = false
+            cache.watch(conversation, pager, null) {
+                show {
+                    pager.fill()
+                    val shown = pager.timeline.shown().takeLast(last)
+                    val isReady = if (session.isUnreachable) shown.isNotEmpty() else cache.list.isCurrent && pager.isCurrent
+                    hasBegun = hasBegun || isReady
+                    shown.takeIf { hasBegun }
+                }
+            }
+        }
     }
 
     /** Returns the user's permissions in a conversation, or without one the user's rights. */
     @JvmOverloads
-    fun can(to: String? = null): Flow<List<String>> = follow { Permissions(session, to?.let(::idOf)) }
+    fun can(to: String? = null): Flow<List<String>> = follow {
+        val permissions = Permissions(session, cache.rows, to?.let(::idOf))
+        show(permissions) { permissions.can.takeIf { !permissions.isStale || session.online == null } }
+    }
 
     /** Returns the messages that others are writing. */
-    fun growing(to: String): Flow<List<GrowingText>> = follow { GrowingReader(session, idOf(to)) }
+    fun growing(to: String): Flow<List<GrowingText>> = follow {
+        val reader = GrowingReader(session, idOf(to))
+        show(reader, reader::items)
+    }
+
+    /** Writes a file of a message to [target] part by part. [index] counts the attachments from 0. */
+    @JvmSynthetic
+    suspend fun download(message: ContentMessage, target: OutputStream, index: Int = 0) {
+        val file = (message.attachments ?: listOfNotNull(message.file)).getOrNull(index)
+        requireNotNull(file) { "the message has no file with the index $index" }
+        requireSeq("the message's seq", message.seq)
+        for (from in 0 until file.size step PART_BYTES.toLong()) {
+            val size = minOf(file.size - from, PART_BYTES.toLong())
+            val range = "bytes=$from-${from + size - 1}"
+            val part = api.downloadFile(message.conversation, message.seq, index = index.toLong(), range = range)
+            if (part.size.toLong() != size) throw NetworkException("the answer to $range has ${part.size} bytes")
+            withContext(Dispatchers.IO) { target.write(part) }
+        }
+    }
 
     // -- sending -----------------------------------------------------------------------------------------------------
 
@@ -146,7 +223,7 @@ class Chat private constructor(
 
     /** Returns when the node has stored the message. Cancelling does not take it back. */
     @JvmSynthetic
-    suspend fun send(to: String, content: SendMessageBody): Sent = outcomeOf(enqueue(to, content))
+    suspend fun send(to: String, content: SendMessageBody): Sent = enqueue(to, content).await()
 
     @JvmSynthetic
     suspend fun send(to: String, text: String): Sent = send(to, SendMessageBody(text = text))
@@ -160,15 +237,54 @@ class Chat private constructor(
     suspend fun enqueue(to: String, content: SendMessageBody): Deferred<Sent> =
         add("send", to, fieldsOf(content) + ("to" to to))
 
+    /** Sends a message with files. Its row in a window has the progress. */
     @JvmSynthetic
-    suspend fun edit(to: String, seq: Long, content: SendMessageBody): Sent = revise(to, seq, "edit", fieldsOf(content))
+    suspend fun sendFile(to: String, vararg files: OutgoingFile, content: SendMessageBody = SendMessageBody()): Sent =
+        enqueueFile(to, *files, content = content).await()
+
+    /** Returns when the store has the message and a copy of each file. It throws what the copying throws. */
+    @JvmSynthetic
+    suspend fun enqueueFile(
+        to: String,
+        vararg files: OutgoingFile,
+        content: SendMessageBody = SendMessageBody(),
+    ): Deferred<Sent> = add("send", to, fieldsOf(content) + ("to" to to), files.toList())
 
     @JvmSynthetic
-    suspend fun recall(to: String, seq: Long): Sent = revise(to, seq, "recall", emptyMap())
+    suspend fun edit(to: String, seq: Long, content: SendMessageBody): Sent = enqueueEdit(to, seq, content).await()
+
+    @JvmSynthetic
+    suspend fun enqueueEdit(to: String, seq: Long, content: SendMessageBody): Deferred<Sent> =
+        revise(to, seq, "edit", fieldsOf(content))
+
+    @JvmSynthetic
+    suspend fun recall(to: String, seq: Long): Sent = enqueueRecall(to, seq).await()
+
+    @JvmSynthetic
+    suspend fun enqueueRecall(to: String, seq: Long): Deferred<Sent> = revise(to, seq, "recall", emptyMap())
 
     @JvmSynthetic
     suspend fun react(to: String, seq: Long, reaction: String, on: Boolean = true): Sent =
+        enqueueReaction(to, seq, reaction, on).await()
+
+    @JvmSynthetic
+    suspend fun enqueueReaction(to: String, seq: Long, reaction: String, on: Boolean = true): Deferred<Sent> =
         revise(to, seq, if (on) "react" else "unreact", mapOf("reaction" to reaction))
+
+    /** Returns when the store has the mark, also while offline. The result completes when the node has it. */
+    @JvmSynthetic
+    suspend fun markRead(to: String, seq: Long): Deferred<Unit> {
+        require(seq >= 0) { "seq must be at least 0, not $seq" }
+        return withContext(NonCancellable) { tasks.call { marks.add(idOf(to), seq).also { rows.commit() } } }
+    }
+
+    /** Shows the other members that the user is typing. An app may call it at each key. */
+    fun typing(to: String) = tasks.spawn {
+        typedAt.values.removeAll { it + TYPING_PAUSE <= steadyTime() }
+        if (typedAt.putIfAbsent(idOf(to), steadyTime()) == null) {
+            orNull { session.online?.request("typing", mapOf("conversation" to to)) }
+        }
+    }
 
     /**
      * Writes a message while others read along. It does not pass through the outbox.
@@ -198,10 +314,15 @@ class Chat private constructor(
         tasks.call { idOf(to) in sealed || sealed.check(session.awaitOnline(), idOf(to)) }
 
     /** Removes an entry of [unsent] that the node has refused. */
-    fun discard(key: Long) = tasks.spawn {
-        outbox.discard(key)
-        rows.commit()
-    }
+    fun discard(key: Long) = tasks.spawn { outbox.discard(key) }
+
+    /** Takes an entry of [unsent] back, and ends its call with `cancelled`. Returns false if its request has left. */
+    @JvmSynthetic
+    suspend fun cancel(key: Long): Boolean = tasks.call { outbox.cancel(key) }
+
+    /** Returns the outbox's copies of an entry's files, for a preview or another attempt. They go with the entry. */
+    @JvmSynthetic
+    suspend fun filesOf(key: Long): List<File> = tasks.call { outbox.filesOf(key) }
 
     // -- the device --------------------------------------------------------------------------------------------------
 
@@ -221,12 +342,35 @@ class Chat private constructor(
     /** An app is away in the background. Coming back also tests the connection. */
     fun setAway(away: Boolean) = tasks.spawn { session.setAway(away) }
 
+    /** Connects without a pause, or tests the connection. */
+    fun networkChanged() = tasks.spawn { session.wake() }
+
+    /** Takes the token of FCM at any time, and keeps it registered. [app] names the node's push app. */
+    fun setPushToken(app: String, token: String) = setPushToken(SetPushBody(app, token))
+
+    /** Does the same with options. An empty `app` ends the device's notifications. */
+    fun setPushToken(body: SetPushBody) {
+        val copy = body.copy()
+        tasks.spawn {
+            pushToken.set(copy)
+            rows.commit()
+        }
+    }
+
+    /** The node's refusal of the push token, if any. */
+    val pushRefusal: StateFlow<RefusedException?> = pushToken.refusal.asStateFlow()
+
+    /** Returns where a push's data lead, or null if they are for another user or name no conversation. */
+    fun placeOf(payload: Map<String, Any?>): Place? = placeOf(user, payload)
+
     /** Closes the chat and empties the store. If the node is away, the next chat on the store revokes the token. */
     @JvmSynthetic
     suspend fun logout() = end(ClosedException("logged_out", "the device has logged out")) {
         if (isClosed) throw ClosedException("closed", "a closed chat cannot log out")
+        cache.drop()
         revoker.forget(session.me)
         rows.commit()
+        outbox.deleteCopies(ofAll = true)
         withTimeoutOrNull(LOGOUT_TIMEOUT) { revoker.revoke() }
     }
 
@@ -244,6 +388,23 @@ class Chat private constructor(
     fun sendAsync(to: String, text: String): CompletableFuture<Sent> = eagerly { send(to, text) }
 
     fun sendAsync(to: String, content: SendMessageBody): CompletableFuture<Sent> = eagerly { send(to, content) }
+
+    @JvmOverloads
+    fun sendFileAsync(
+        to: String,
+        files: List<OutgoingFile>,
+        content: SendMessageBody = SendMessageBody(),
+    ): CompletableFuture<Sent> = eagerly { sendFile(to, *files.toTypedArray(), content = content) }
+
+    @JvmOverloads
+    fun downloadAsync(message: ContentMessage, target: OutputStream, index: Int = 0): CompletableFuture<Unit> =
+        eagerly { download(message, target, index) }
+
+    fun markReadAsync(to: String, seq: Long): CompletableFuture<Unit> = eagerly { markRead(to, seq).await() }
+
+    fun cancelAsync(key: Long): CompletableFuture<Boolean> = eagerly { cancel(key) }
+
+    fun filesOfAsync(key: Long): CompletableFuture<List<File>> = eagerly { filesOf(key) }
 
     fun editAsync(to: String, seq: Long, content: SendMessageBody): CompletableFuture<Sent> =
         eagerly { edit(to, seq, content) }
@@ -276,26 +437,43 @@ class Chat private constructor(
 
     private val ParleyException.isWanted get() = this === tasks.error && code in setOf("closed", "logged_out")
 
+    /** A chat without a stored cache pays for none until it shows something. */
+    private fun startCache() = tasks.spawn {
+        if (isCaching) return@spawn
+        isCaching = true
+        for (part in listOf(cache.list, cache, cache.people)) launch(start = UNDISPATCHED) { part.follow() }
+        launch { cache.keepSaving() }
+        cache.keepExpiring()
+    }
+
+    private fun listed() = cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting)
+
     /** The flow completes when the chat ends. [state] has the reason. */
-    private fun <T> follow(make: () -> Live<T>): Flow<List<T>> = channelFlow<List<T>> {
-        orNull { tasks.call { make().follow { trySend(it) } } }
+    private fun <T> follow(run: suspend SendChannel<T>.() -> Unit): Flow<T> = channelFlow {
+        startCache()
+        orNull { tasks.call { run(channel) } }
     }.conflate().distinctUntilChanged()
+
+    /** Sends each value that is not null. */
+    private suspend fun <T> SendChannel<T>.show(present: () -> T?) {
+        while (true) {
+            present()?.let(::trySend)
+            session.changed.await()
+        }
+    }
+
+    private suspend fun <T> SendChannel<T>.show(part: Live, present: () -> T?) = coroutineScope {
+        launch(start = UNDISPATCHED) { part.follow() }
+        show(present)
+    }
 
     override suspend fun ask(name: String, vararg fields: Pair<String, Any?>) = request(name, fields.toMap())
 
-    private suspend fun revise(to: String, seq: Long, change: String, fields: Fields): Sent =
-        outcomeOf(add("revise", to, fields + mapOf("conversation" to to, "target" to seq, "change" to change)))
+    private suspend fun revise(to: String, seq: Long, change: String, fields: Fields) =
+        add("revise", to, fields + mapOf("conversation" to to, "target" to seq, "change" to change))
 
-    private suspend fun add(request: String, to: String, fields: Fields): Deferred<Sent> = withContext(NonCancellable) {
-        tasks.call { outbox.add(idOf(to), request, jsonOf(fields).jsonObject).also { rows.commit() } }
-    }
-
-    /** A cancelled caller cancels the outcome, so that a refusal stays in [unsent]. */
-    private suspend fun outcomeOf(outcome: Deferred<Sent>): Sent = try {
-        outcome.await()
-    } finally {
-        outcome.cancel()
-    }
+    private suspend fun add(request: String, to: String, fields: Fields, files: List<OutgoingFile> = emptyList()) =
+        withContext(NonCancellable) { tasks.call { outbox.add(idOf(to), request, jsonOf(fields).jsonObject, files) } }
 
     /** Also works when the node has refused the chat meanwhile, until the store is closed. */
     private suspend fun markHandled(record: Message) = withContext(tasks.dispatcher + NonCancellable) {
@@ -310,7 +488,12 @@ class Chat private constructor(
     /** The calls that needed a failed write have thrown its error. */
     private suspend fun closeStore() {
         withContext(NonCancellable) { orNull { tasks.call { inbox.flush() } } }
-        end(ClosedException("closed", "the chat is closed")) { orNull { rows.commit() } }
+        end(ClosedException("closed", "the chat is closed")) {
+            orNull {
+                rows.commit()
+                outbox.deleteCopies(ofAll = store is NoStore)
+            }
+        }
     }
 
     private suspend fun end(reason: ClosedException, last: suspend () -> Unit) {

@@ -9,4 +9,11 @@ class ChatOptions(
     var kind: String? = null,
     /** A client with the app's own certificates, proxy or interceptors. */
     var client: OkHttpClient? = null,
-)
+) {
+    /** The greatest size of all cached messages, in characters of JSON. With 0 the store gets no cache. */
+    var cacheSize: Long = DEFAULT_CACHE_SIZE.toLong()
+        set(value) {
+            require(value >= 0) { "cacheSize must be at least 0, not $value" }
+            field = value
+        }
+}

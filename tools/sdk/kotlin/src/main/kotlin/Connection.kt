@@ -36,7 +36,8 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
     private var maxRequests = 1L
     private var maxBytes = 1L
     private var receivedAt = steadyTime()
-    private var isDoubted = false
+    private var deadline: Long? = null // The connection is dead unless a frame comes by then.
+    private var hasAnswered = false
     private var isClosed = false
 
     private val socket = client.newWebSocket(
@@ -79,11 +80,8 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
         socket.send(jsonOf(mapOf(name to fields)).toString())
     }
 
-    /** Ends the connection unless it answers a ping soon. */
-    fun doubt() {
-        isDoubted = true
-        probed.fire()
-    }
+    /** Ends the connection unless it answers soon. An attempt without any answer so far ends at once. */
+    fun doubt() = if (hasAnswered) probe(PING_TIMEOUT_ON_WAKE) else drop()
 
     fun drop() = socket.cancel()
 
@@ -105,6 +103,8 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
         while (true) {
             val text = texts.receive()
             receivedAt = steadyTime()
+            deadline = null
+            hasAnswered = true
             val frames = try {
                 parleyJson.parseToJsonElement(text).let { it as? JsonArray ?: listOf(it) }
                     .map { parleyJson.decodeFromJsonElement(ServerFrame.serializer(), it) }
@@ -137,18 +137,21 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
         }
     }
 
+    /** The ping does not wait for credit, because a refusal is a sign of life too. */
+    private fun probe(patience: Long) {
+        deadline = minOf(deadline ?: Long.MAX_VALUE, steadyTime() + patience)
+        tell("ping")
+        probed.fire()
+    }
+
     private suspend fun watch(): Nothing {
         while (true) {
-            val left = receivedAt + MAX_SILENCE - steadyTime()
-            if (left > 0 && !isDoubted) {
-                probed.await(left)
-                continue
+            val left = (deadline ?: (receivedAt + MAX_SILENCE)) - steadyTime()
+            when {
+                left > 0 -> probed.await(left)
+                deadline == null -> probe(PING_TIMEOUT)
+                else -> throw NetworkException("the node has not answered a ping")
             }
-            val patience = if (isDoubted) PING_TIMEOUT_ON_WAKE else PING_TIMEOUT
-            val before = receivedAt
-            isDoubted = false
-            val answer = withTimeoutOrNull(patience) { orNull { request("ping") } }
-            if (answer == null && receivedAt == before) throw NetworkException("no ping was answered in $patience ms")
         }
     }
 }

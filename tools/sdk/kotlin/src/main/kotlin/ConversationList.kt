@@ -1,38 +1,81 @@
 package parley.chat
 
+import kotlinx.coroutines.delay
+import kotlinx.serialization.builtins.serializer
 import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.Message
+import parley.chat.model.Profile
 import parley.chat.model.RevisionMessage
 import parley.chat.model.ServerFrame
 
-/** The user's conversations. The node pushes no row for a new message, so they are counted here. */
-internal class ConversationList(session: Session, private val writesToTimeline: (String) -> Boolean) :
-    Live<Conversation>(session) {
-    private val rows = HashMap<String, Conversation>()
-    private val doubted = HashMap<String, Long>() // The rows to ask for, with their lowest heads.
-    private val missed = HashMap<String, Long>() // The first seq that a row's `last` has not seen.
-    private var unasked = 1 // The events since the last request that call for another.
-    private var cursor: String? = null // The rows have all changes up to here.
+/** A row of the user's list, with the names that a screen shows. */
+data class ListRow(
+    val conversation: Conversation,
+    /** The title of a room, or the display name of the other user. */
+    val title: String,
+    /** The profiles of that user, and of those whom the last message names. */
+    val people: Map<String, Profile>,
+)
 
-    override fun items(): List<Conversation> {
-        for (x in rows.values.filter { session.hasPassed(it.last?.expiry) }) {
-            rows[x.conversation] = x.copy(last = x.last?.erased(expired = true))
-        }
+internal val Conversation.partner get() = title.takeIf { kind == "direct" }
+
+/** The user's conversations. The node pushes no row for a new message, so they are counted here. */
+internal class ConversationList(
+    session: Session,
+    private val stored: Rows,
+    private val cache: Cache,
+    private val writesToTimeline: (String) -> Boolean,
+) : Live(session) {
+    private val rows = HashMap(stored.load(CACHED_ROW, Conversation.serializer()))
+    private val doubted = HashMap<String, Long>() // The rows to ask for, with their lowest heads.
+    private val changes = Doubt()
+
+    /** The rows have all changes up to here. It is empty if the node gave none, and null before the first list. */
+    private val cursor get() = stored.get(CACHED_LIST, String.serializer())
+
+    val hasCursor get() = !cursor.isNullOrEmpty()
+    val isKnown get() = cursor != null
+    val isCurrent get() = !changes.isRaised
+    override val isStale get() = changes.isRaised || doubted.isNotEmpty()
+
+    operator fun get(id: String) = rows[id]
+
+    /** Returns the rows as they will be once the node has the read [marks]. */
+    fun items(marks: Map<String, Long>): List<Conversation> {
+        expire()
         return rows.values.filter { !it.hidden }
+            .map { row -> marks[row.conversation]?.let { row.readUpTo(it).copy(unreadFrom = null) } ?: row }
             .sortedWith(compareByDescending<Conversation> { it.pinned }.thenByDescending { it.active })
     }
 
+    fun named(row: Conversation): ListRow {
+        val people = cache.people.show(row.last?.names.orEmpty() + listOfNotNull(row.partner))
+        return ListRow(row, people[row.partner]?.shownName ?: row.title, people)
+    }
+
+    fun expire() = rows.values.filter { session.hasPassed(it.last?.expiry) }.forEach {
+        put(it.copy(last = it.last?.erased(expired = true)))
+        if (it.unread > 0) doubt(it.conversation, 0)
+    }
+
+    /** The cache has own messages, and knows the message before a revision. */
+    fun takeLast(id: String, tail: Timeline) {
+        val row = rows[id]?.takeIf { tail.head >= (it.last?.seq ?: 0) } ?: return
+        tail.records.lastEntry()?.let { put(row.copy(last = it.value)) }
+    }
+
+    fun clear() {
+        rows.clear()
+        doubted.clear()
+    }
+
     override fun receive(frame: ServerFrame) {
-        if (frame.session != null || frame.hidden != null) {
-            ++unasked
-            isStale = true
-        }
-        if (session.isReset(frame)) {
-            rows.clear()
-            doubted.clear()
-            missed.clear()
+        if (frame.session != null || frame.hidden != null) changes.raise()
+        frame.hidden?.run {
+            val row = rows[conversation]
+            if (((row?.last as? RevisionMessage)?.target ?: row?.last?.seq) in seqs) row?.copy(last = null)?.let(::put)
         }
         frame.conversation?.let {
             update(it)
@@ -41,99 +84,103 @@ internal class ConversationList(session: Session, private val writesToTimeline: 
         }
         frame.message?.let(::count)
         frame.sent?.takeIf { it.seq > 0 }?.run {
-            rows[conversation]?.takeIf { seq == it.head + 1 }?.let {
-                // Only the node's row can tell whether a record that may be apart counts as reading.
-                rows[conversation] = if (writesToTimeline(conversation)) it.written(seq) else it.copy(head = seq)
-            }
-            miss(conversation, seq) // The node pushes nothing that this device has written.
+            val row = rows[conversation]?.takeIf { seq == it.head + 1 }?.copy(head = seq, active = time)
+            // Only the node's row can tell whether a record that may be apart counts as reading.
+            val isRead = writesToTimeline(conversation)
+            if (row != null) put(if (isRead) row.written(seq) else row)
+            if (row == null || !isRead || row.hidden || row.unreadFrom != null) doubt(conversation, seq)
         }
     }
 
     override suspend fun refresh() {
-        while (unasked > 0) {
-            val asked = unasked
-            if (!readChanges()) unasked -= asked
+        if (changes.isRaised) return changes.settle(::readChanges)
+        // Any `read` clears the mark "unread", so such a row comes with the changes.
+        if (doubted.keys.removeAll { rows[it]?.unreadFrom != null }) changes.raise()
+        for (id in doubted.keys.toList()) { // The read cursor never moves back, so this only asks.
+            session.ask("read", mapOf("conversation" to id, "seq" to 0)) ?: doubted.remove(id)
         }
-        for (id in doubted.keys.toList()) {
-            try { // The read cursor never moves back, so this only asks. `update` gets the row.
-                session.request("read", mapOf("conversation" to id, "seq" to 0))
-            } catch (e: RefusedException) {
-                if (e.isRetryable) throw e else doubted.remove(id)
-            }
-        }
-        for (id in missed.keys.toList()) catchUp(id) // The answer to `read` has no `last`.
-        if (doubted.isNotEmpty()) isStale = true
+        if (doubted.isNotEmpty()) delay(REFRESH_PAUSE)
     }
 
-    /** Reads all pages if the node cannot tell the changes. Returns whether more changes follow. */
-    private suspend fun readChanges(): Boolean {
-        val since = mapOf("with_cursor" to true, "changed_since" to cursor)
-        val first = readPage(if ("changes" in session.features) since else emptyMap())
-        var next = first?.next
-        while (next != null) next = readPage(mapOf("page" to next))?.next
-        cursor = first?.cursor
-        return first?.moreChanges == true
+    /** Reads all pages if the node cannot tell the changes. */
+    private suspend fun readChanges() {
+        val since = cursor?.takeIf { it.isNotEmpty() && "changes" in session.features }
+        val unlisted = if (since == null) HashSet(rows.keys) else HashSet()
+        val first = readPage(mapOf("with_cursor" to true.takeIf { "changes" in session.features }, "changed_since" to since))
+        var page = first
+        while (page != null) {
+            page.conversations.forEach { unlisted -= it.conversation }
+            page = page.next?.let { readPage(mapOf("page" to it)) }
+        }
+        unlisted.forEach(::remove)
+        stored.put(CACHED_LIST, String.serializer(), first?.cursor.orEmpty())
+        if (first?.moreChanges == true) changes.raise()
     }
 
-    private suspend fun readPage(fields: Fields): ConversationsPage? {
-        val known = rows.keys.toList()
-        return session.request("conversations", fields + ("limit" to PAGE)).conversations?.apply {
-            for (id in if (tooOld == true) known else removed.orEmpty()) rows.remove(id)
+    private suspend fun readPage(fields: Fields): ConversationsPage? =
+        session.request("conversations", fields + mapOf("which" to "all", "limit" to PAGE)).conversations?.apply {
+            if (tooOld == true) cache.drop()
+            removed?.forEach(::remove)
             conversations.forEach(::update)
         }
+
+    private fun put(row: Conversation) {
+        if (rows.put(row.conversation, row) == row) return
+        val kept = if (row.lastSeq > 0) row.copy(last = null) else row
+        stored.put(CACHED_ROW + row.conversation, Conversation.serializer(), kept)
     }
 
-    private suspend fun catchUp(id: String) {
-        val first = missed.remove(id) ?: return
-        val page = try {
-            val fields: Fields = mapOf("from" to first, "back" to true, "limit" to PAGE)
-            val newest = session.history(id, fields)
-            if (newest != null && newest.more && newest.messages.all { it.aside != null }) {
-                session.history(id, fields + ("to" to maxOf(first, newest.messages.first().seqBefore)))
-            } else {
-                newest
-            }
-        } catch (e: ParleyException) {
-            miss(id, first)
-            throw e
-        }
-        for (message in page?.messages.orEmpty()) rows[id] = rows[id]?.withLast(message) ?: return
+    private fun remove(id: String) {
+        rows -= id
+        stored.delete(CACHED_ROW + id)
+        cache.remove(id)
     }
 
-    private fun Conversation.withLast(message: Message) = when {
-        message is RevisionMessage -> copy(last = last?.revised(message))
-        message.seq > (last?.seq ?: 0) && !message.isNeverShown -> copy(last = message)
+    private fun Conversation.withLast(message: Message?) = when {
+        message == null || message.isNeverShown -> this
+        message is RevisionMessage && last != null && last !is RevisionMessage -> copy(last = last.revised(message))
+        message.seq > (last?.seq ?: 0) -> copy(last = message)
         else -> this
     }
 
     /** Writing counts as reading. */
     private fun Conversation.written(seq: Long) = copy(head = seq, read = seq, unread = 0, mentions = 0)
 
-    private fun doubt(id: String, head: Long) {
-        doubted[id] = maxOf(doubted[id] ?: 0, head)
-        isStale = true
+    /** Counts each seq that the cache lacks as a message. */
+    private fun Conversation.readUpTo(seq: Long): Conversation {
+        if (seq <= read) return this
+        val tail = cache.of(conversation).tail
+        val unknown = maxOf(0, tail.from - 1 - seq) + maxOf(0, head - maxOf(seq, tail.head))
+        val left = minOf(unread, unknown + tail.shown().count { it.seq > seq && it is ContentMessage })
+        return copy(read = minOf(seq, head), unread = left, mentions = minOf(mentions, left))
     }
 
-    private fun miss(id: String, seq: Long) {
-        missed[id] = minOf(missed[id] ?: seq, seq)
-        doubt(id, seq)
+    private fun doubt(id: String, head: Long) {
+        doubted[id] = maxOf(doubted[id] ?: 0, head)
     }
 
     private fun update(row: Conversation) {
         val id = row.conversation
-        val known = rows[id] ?: row
-        if (row.head < known.head) return doubt(id, 0) // Messages have overtaken the row.
-        val last = if (row.last is RevisionMessage) known.last?.revised(row.last) ?: row.last else row.last
-        rows[id] = row.copy(last = listOfNotNull(last, known.last).find { !it.isNeverShown })
-        if (row.head >= (doubted[id] ?: 0)) doubted.remove(id)
+        val known = rows[id]
+        val last = known?.last?.takeIf { it.seq > row.head || row.revised != true && row.trimmed != true }
+        if (known != null && row.head < known.head && row.lastSeq == 0L) { // Messages have overtaken the row.
+            put(known.readUpTo(row.read).copy(last = last))
+            doubt(id, 0)
+        } else {
+            put(row.copy(last = last, revised = null).withLast(row.last))
+            if (row.head >= (doubted[id] ?: 0) || row.lastSeq > 0) doubted.remove(id)
+        }
+        cache.note(row, known)
     }
 
     private fun count(message: Message) {
         val id = message.conversation
         val seq = message.seq
         if (message.aside != null && id !in rows) return
-        var row = rows[id]?.takeIf { seq <= it.head + 1 }?.withLast(message) ?: return miss(id, seq)
-        if (message.aside != null) {
+        var row = rows[id]?.withLast(message) ?: return doubt(id, seq)
+        if (seq > row.head + 1) {
+            doubt(id, seq)
+        } else if (message.aside != null) {
             row = row.copy(head = maxOf(row.head, seq))
         } else if (seq > row.head) {
             row = row.copy(head = seq, active = message.time)
@@ -151,6 +198,6 @@ internal class ConversationList(session: Session, private val writesToTimeline: 
                 doubt(id, seq) // It may change mentions, or erase a message.
             }
         }
-        rows[id] = row
+        put(row)
     }
 }

@@ -6,10 +6,8 @@ import kotlinx.serialization.builtins.serializer
 import java.io.File
 import java.io.FileOutputStream
 import java.io.IOException
-import java.nio.channels.FileChannel
 import java.nio.file.Files
 import java.nio.file.StandardCopyOption.ATOMIC_MOVE
-import java.util.Collections
 import java.util.zip.CRC32
 
 /**
@@ -21,51 +19,57 @@ import java.util.zip.CRC32
 class FileStore(private val folder: File) : Store {
     private val journal = File(folder, "journal")
     private val rows = HashMap<String, String>()
-    private var claim: String? = null
-    private var lock: FileChannel? = null
+    private val lock = FolderLock(folder)
     private var room = 0L // The bytes that may be appended before the next snapshot.
+    private var hasOldRows = false // The journal has replaced or deleted rows, and its last write has succeeded.
 
-    override fun open(): Map<String, String> {
-        Files.createDirectories(folder.toPath())
-        // Closing a second channel would drop this process's lock, so those of the process are known first.
-        val path = folder.canonicalPath
-        if (!claimed.add(path)) throw IOException("$folder is used by another chat")
-        claim = path
-        try {
-            lock = FileOutputStream(File(folder, "lock")).channel
-            lock?.tryLock() ?: throw IOException("$folder is used by another chat")
-            rows.clear()
-            if (journal.exists()) read()
-            writeSnapshot()
-        } catch (e: IOException) {
-            close()
-            throw e
-        }
-        return HashMap(rows)
+    override val uploadFolder: File = File(folder, "uploads")
+
+    override fun open(): Map<String, String> = lock.acquire {
+        rows.clear()
+        if (journal.exists() && read()) room = journal.length() + JOURNAL_SLACK else writeSnapshot()
+        HashMap(rows)
     }
 
     override fun write(changes: Map<String, String?>) {
+        val replaces = hasOldRows || changes.keys.any { it in rows }
+        hasOldRows = false
         merge(changes)
         val line = lineOf(changes)
         room -= line.size
         // A snapshot removes what a logout has deleted from the file.
-        if (room < 0 || IDENTITY in changes && IDENTITY !in rows) writeSnapshot() else save(journal, line, true)
+        if (room < 0 || IDENTITY in changes && IDENTITY !in rows) return writeSnapshot()
+        save(journal, line, true)
+        hasOldRows = replaces
     }
 
     override fun close() {
-        lock?.close()
-        claimed.remove(claim)
-        claim = null
+        if (hasOldRows) runCatching(::writeSnapshot) // After a failure, `open` writes it.
+        hasOldRows = false
+        lock.close()
     }
 
-    private fun read() {
-        val lines = journal.readText().split("\n").dropLast(1)
-        if (lines.isEmpty()) throw IOException("$journal is damaged in line 1")
-        lines.forEachIndexed { index, line ->
+    /** Gives the rows to a store that has locked the folder, and then deletes the journal. */
+    internal fun handOver(take: (Map<String, String>) -> Unit) {
+        if (!journal.exists()) return
+        read()
+        take(rows)
+        File(folder, "journal.new").delete()
+        Files.delete(journal.toPath())
+        syncFolder(folder)
+    }
+
+    /** Returns whether the journal has nothing but its snapshot. */
+    private fun read(): Boolean {
+        val lines = journal.readText().split("\n")
+        if (lines.size == 1) throw IOException("$journal is damaged in line 1")
+        lines.dropLast(1).forEachIndexed { index, line ->
             val text = line.substringAfter(" ")
-            if (line != "${checksumOf(text)} $text") throw IOException("$journal is damaged in line ${index + 1}")
+            val isIntact = line.substringBefore(" ") == "${checksumOf(text)}"
+            if (!isIntact) throw IOException("$journal is damaged in line ${index + 1}")
             merge(parleyJson.decodeFromString(format, text))
         }
+        return lines.drop(1) == listOf("")
     }
 
     private fun merge(changes: Map<String, String?>) {
@@ -74,14 +78,10 @@ class FileStore(private val folder: File) : Store {
 
     private fun writeSnapshot() {
         val line = lineOf(rows)
-        val next = File(folder, "journal.new")
-        next.createNewFile()
-        next.setReadable(false, false)
-        next.setReadable(true, true)
+        val next = createPrivate(File(folder, "journal.new"))
         save(next, line, false)
         Files.move(next.toPath(), journal.toPath(), ATOMIC_MOVE)
-        // Windows cannot open a folder.
-        runCatching { FileChannel.open(folder.toPath()) }.getOrNull()?.use { it.force(true) }
+        syncFolder(folder)
         room = line.size.toLong() + JOURNAL_SLACK
     }
 
@@ -97,6 +97,5 @@ class FileStore(private val folder: File) : Store {
 
     private companion object {
         val format = MapSerializer(String.serializer(), String.serializer().nullable)
-        val claimed: MutableSet<String?> = Collections.synchronizedSet(HashSet())
     }
 }

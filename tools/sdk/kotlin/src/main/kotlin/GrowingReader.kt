@@ -16,7 +16,7 @@ data class GrowingText(
 )
 
 /** Puts the pieces of one conversation together (docs/build/clients.md, "Growing messages"). */
-internal class GrowingReader(session: Session, private val id: String) : Live<GrowingText>(session) {
+internal class GrowingReader(session: Session, private val id: String) : Live(session) {
     private class Text(val first: Piece) {
         var bytes = ByteString.EMPTY
         var receivedAt = 0L
@@ -26,7 +26,9 @@ internal class GrowingReader(session: Session, private val id: String) : Live<Gr
 
     private val texts = LinkedHashMap<Pair<String, String?>, Text>()
 
-    override fun items(): List<GrowingText> {
+    override val isStale get() = texts.values.any { it.isMissing }
+
+    fun items(): List<GrowingText> {
         texts.values.removeAll { it.receivedAt + GROWING_FORGOTTEN_AFTER <= steadyTime() }
         return texts.values.filter { it.bytes.size > 0 }
             .map { it.first.run { GrowingText(sender, senderId, counter, it.bytes.utf8(), stoppable == true) } }
@@ -50,7 +52,6 @@ internal class GrowingReader(session: Session, private val id: String) : Live<Gr
             if (!x.bytes.startsWith(bytes)) x.bytes = bytes
         } else if (offset + bytes.size > x.bytes.size && x.receivedAt >= x.askAt) {
             x.isMissing = true
-            isStale = true
         }
     }
 

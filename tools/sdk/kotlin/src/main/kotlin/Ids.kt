@@ -9,11 +9,13 @@ import java.nio.ByteOrder
 /** [to] is the id of a conversation, or "@bob" for the user's chat with bob (docs/build/clients.md, "Ids"). */
 internal fun conversationId(user: String, to: String): String {
     if (!to.startsWith("@")) return to.lowercase()
-    val (a, b) = listOf(user, to.drop(1)).map {
-        hash("user:$it".encodeUtf8().toAsciiLowercase().toByteArray())
-    }.sorted()
+    val (a, b) = listOf(user, to.drop(1)).map(::hashOfUser).sorted()
     return hash("direct:".toByteArray() + a.toByteArray() + b.toByteArray()).hex()
 }
+
+internal fun userId(name: String): String = hashOfUser(name).hex()
+
+private fun hashOfUser(name: String) = hash("user:$name".encodeUtf8().toAsciiLowercase().toByteArray())
 
 private val iv = listOf(
     0x6a09e667f3bcc908uL,

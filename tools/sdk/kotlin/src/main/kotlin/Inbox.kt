@@ -10,7 +10,7 @@ import parley.chat.model.ServerFrame
 import java.util.TreeMap
 
 @Serializable
-private class Timeline(
+private class Position(
     var handled: Long = 0,
     var head: Long = 0,
     /** The first seq that the node has offered. Earlier ones count since the first login. */
@@ -35,8 +35,8 @@ private class Timeline(
  * message and that head can be read from history, so the buffer may drop it.
  */
 internal class Inbox(private val session: Session, private val rows: Rows) {
-    private val timelines = LinkedHashMap(rows.load(CURSOR, Timeline.serializer())) // The most recent one is last.
-    private val due = LinkedHashMap(timelines.filterValues { it.head > it.handled }) // They take turns.
+    private val positions = LinkedHashMap(rows.load(CURSOR, Position.serializer())) // The most recent one is last.
+    private val due = LinkedHashMap(positions.filterValues { it.head > it.handled }) // They take turns.
     private val live = ArrayDeque<Message>()
     private val pushed = HashMap<String, Long>() // The highest seqs of this connection.
     private val unacknowledged = HashSet<String>()
@@ -47,7 +47,7 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     init {
         session.listeners += ::receive
         session.resume = {
-            timelines.filterValues { it.handled > 0 }.map { cursorOf(it.key, it.value.head) }.takeLast(MAX_CURSORS)
+            positions.filterValues { it.handled > 0 }.map { cursorOf(it.key, it.value.head) }.takeLast(MAX_CURSORS)
         }
     }
 
@@ -64,7 +64,7 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     fun handled(message: Message) {
         if (live.firstOrNull() === message) live.removeAt(0)
         // A reset empties the buffers.
-        val x = timelines[message.conversation]?.takeIf { it.buffer[message.seq] === message } ?: return
+        val x = positions[message.conversation]?.takeIf { it.buffer[message.seq] === message } ?: return
         x.latest = message.time
         pass(x, message.seq)
         due.remove(message.conversation) // Its next turn is the last.
@@ -154,13 +154,13 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     /** Forgets all seqs. Each conversation goes on behind the time of its last message. */
     private fun reset() {
         buffered = 0
-        for (entry in timelines.entries) {
-            entry.setValue(Timeline(latest = entry.value.latest))
+        for (entry in positions.entries) {
+            entry.setValue(Position(latest = entry.value.latest))
             save(entry.key, entry.value)
         }
     }
 
-    private fun touch(id: String) = (timelines.remove(id) ?: Timeline(latest = 0)).also { timelines[id] = it }
+    private fun touch(id: String) = (positions.remove(id) ?: Position(latest = 0)).also { positions[id] = it }
 
     private fun offer(id: String, seq: Long) = touch(id).run { if (start == 0L || seq < start) start = seq }
 
@@ -180,19 +180,19 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
         save(id, x)
     }
 
-    private fun keep(x: Timeline, seq: Long, message: Message?) {
+    private fun keep(x: Position, seq: Long, message: Message?) {
         if (seq <= x.handled || seq in x.buffer) return
         x.buffer[seq] = message
         ++buffered
     }
 
-    private fun pass(x: Timeline, seq: Long) {
+    private fun pass(x: Position, seq: Long) {
         x.handled = seq
         if (x.buffer.keys.remove(seq)) --buffered
     }
 
-    private fun save(id: String, x: Timeline) {
-        rows.put(CURSOR + id, Timeline.serializer(), x)
+    private fun save(id: String, x: Position) {
+        rows.put(CURSOR + id, Position.serializer(), x)
         if (x.head > x.handled) due[id] = x else due.remove(id)
         changed.fire()
     }
@@ -210,7 +210,7 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
         return null
     }
 
-    private suspend fun read(id: String, x: Timeline) {
+    private suspend fun read(id: String, x: Position) {
         val isBeforeStart = x.handled == 0L && x.start != 1L
         var end = x.gapEnd(if (isBeforeStart && x.start > 0) minOf(x.head, x.start - 1) else x.head)
         val size = if (buffered < MAX_BUFFERED) PAGE else SMALL_PAGE
@@ -221,9 +221,9 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
             x.readAt = steadyTime() + maxOf(e.retryAfterMs, REFRESH_PAUSE)
             return
         }
-        if (page != null && timelines[id] === x) {
+        if (page != null && positions[id] === x) {
             page.messages.forEach { keep(x, it.seq, it) }
-            end = if (page.more) page.messages.last().seq else minOf(end, page.head)
+            end = page.messages.lastOrNull()?.seq?.takeIf { page.more } ?: minOf(end, page.head)
         }
         x.complete = end
         if (end <= x.handled) x.readAt = steadyTime() + GAP_TIMEOUT // The node's history does not reach so far yet.

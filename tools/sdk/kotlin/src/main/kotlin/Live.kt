@@ -3,47 +3,49 @@ package parley.chat
 import kotlinx.coroutines.delay
 import parley.chat.model.ServerFrame
 
-/** A list that follows the node: a view, the conversations, or growing texts. */
-internal abstract class Live<T>(protected val session: Session) {
-    /** [refresh] has something to ask the node. */
-    protected var isStale = true
+/** A part that follows the node: it takes in frames, and asks for what they do not tell. */
+internal abstract class Live(protected val session: Session) {
+    /** [refresh] has something to ask the node. It is read whenever [Session.changed] fires. */
+    abstract val isStale: Boolean
 
-    /** Returns the present content, and erases what has had its time. */
-    protected abstract fun items(): List<T>
+    protected open fun receive(frame: ServerFrame) = Unit
 
-    protected abstract fun receive(frame: ServerFrame)
-
-    /** Asks the node for what is missing. It is called again after an error. */
+    /** Asks the node for some of what is missing. It is called again after an error. */
     protected abstract suspend fun refresh()
 
-    /** Shows the content whenever it may have changed. */
-    suspend fun follow(show: (List<T>) -> Unit): Nothing {
-        val woken = Signal()
-        var isLoaded = false
-        val listener = { frame: ServerFrame ->
-            receive(frame)
-            if (isLoaded) show(items())
-            if (isStale) woken.fire()
-        }
+    suspend fun follow(): Nothing {
+        val listener: (ServerFrame) -> Unit = { receive(it) }
+        var failures = 0
         session.listeners += listener
         try {
             while (true) {
-                if (isStale && session.online != null) isLoaded = tryRefresh() || isLoaded
-                if (isLoaded) show(items())
-                if (isStale && session.online != null) delay(REFRESH_PAUSE) else woken.await(EXPIRY_TICK)
+                session.changed.until { session.online != null && isStale }
+                try {
+                    refresh()
+                    failures = 0
+                } catch (e: ParleyException) {
+                    delay(e.retryAfterMs + backoff(failures++))
+                }
+                session.changed.fire()
             }
         } finally {
             session.listeners -= listener
         }
     }
+}
 
-    private suspend fun tryRefresh(): Boolean = try {
-        isStale = false
-        refresh()
-        true
-    } catch (e: ParleyException) {
-        isStale = true
-        delay(e.retryAfterMs)
-        false
+/** Says that something must be asked again. A doubt that arises during the request outlasts the answer. */
+internal class Doubt(isRaised: Boolean = true) {
+    private var count = if (isRaised) 1 else 0
+    val isRaised get() = count > 0
+
+    fun raise() {
+        ++count
+    }
+
+    suspend fun settle(ask: suspend () -> Unit) {
+        val asked = count
+        ask()
+        count -= asked
     }
 }

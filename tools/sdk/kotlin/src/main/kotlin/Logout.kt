@@ -7,7 +7,7 @@ import kotlinx.serialization.builtins.serializer
 internal class Logout(private val rows: Rows, private val http: Http) {
     /** Leaves nothing in the store but the tokens that are to be revoked. */
     fun forget(me: Identity) {
-        rows.clear(IDENTITY, CURSOR, OUTBOX, SEALED)
+        rows.clear(IDENTITY, CURSOR, OUTBOX, SEALED, READ, PUSH)
         if (me.token.isNotEmpty()) rows.put(REVOKE + me.word, String.serializer(), "${me.user}~${me.token}")
     }
 

@@ -24,6 +24,18 @@ internal fun fieldsOf(content: SendMessageBody): Fields =
 
 internal val Message.expiry: Long? get() = (this as? ContentMessage)?.expires ?: (this as? RevisionMessage)?.expires
 
+internal fun requireSeq(name: String, seq: Long?) = require(seq == null || seq > 0) { "$name must be at least 1, not $seq" }
+
+internal val Message.threadRoot: Long? get() = (this as? ContentMessage)?.thread
+
+internal val Message.mayBeApart: Boolean
+    get() = this is ContentMessage && thread != null && alsoInRoom != true && mentionAll != true
+
+/** The users whom a screen names when it shows the record. */
+internal val Message.names: List<String>
+    get() = ((this as? EventMessage)?.members ?: (this as? ContentMessage)?.mentionSpans?.map { it.user }).orEmpty() +
+        sender
+
 internal val Message.isNeverShown: Boolean
     get() = aside != null || (this is EventMessage && eventKind == EventKind.MEMBERS_CHANGED)
 

@@ -1,38 +1,14 @@
 package parley.chat
 
 import kotlinx.coroutines.CompletableDeferred
-import kotlinx.coroutines.Deferred
+import kotlinx.coroutines.async
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.flow.MutableStateFlow
-import kotlinx.serialization.Serializable
+import kotlinx.coroutines.supervisorScope
 import kotlinx.serialization.json.JsonObject
-import kotlinx.serialization.json.JsonPrimitive
-import parley.chat.model.ClientId
 import parley.chat.model.Error
 import parley.chat.model.Sent
-
-/** A message or a revision that the node has not stored. */
-@Serializable
-data class Unsent(
-    val key: Long,
-    val conversation: String,
-    /** The name of the request: `send` or `revise`. */
-    val request: String,
-    val fields: JsonObject,
-    /** The node has refused it while no call was waiting. It stays until [Chat.discard]. */
-    val refusal: Error? = null,
-) {
-    val text: String? get() = (fields["text"] as? JsonPrimitive)?.content
-}
-
-/** A counter holds only for the device under whose id the entry has left. */
-@Serializable
-private class Entry(var unsent: Unsent, var device: String = "", var counter: Long = 0, var tried: Long = 0) {
-    val key get() = unsent.key
-    val conversation get() = unsent.conversation
-    val isPlain get() = isPlain(unsent.request, unsent.fields)
-    val row get() = OUTBOX + "$key".padStart(16, '0')
-}
+import java.util.UUID
 
 /** Sends each entry until it is stored or refused for good (docs/build/clients.md, "Sending"). */
 internal class Outbox(
@@ -40,35 +16,73 @@ internal class Outbox(
     private val rows: Rows,
     private val tasks: Tasks,
     private val sealed: SealedConversations,
-    private val onStored: (Sent) -> Unit,
+    private val uploads: Uploads,
+    private val onStored: (Entry, Sent) -> Unit,
 ) {
     private val entries = rows.load(OUTBOX, Entry.serializer()).values.associateByTo(LinkedHashMap()) { it.key }
     private val inFlight = HashSet<Long>()
     private val notBefore = HashMap<String, Long>() // The conversations that wait after an error.
     private val asking = HashSet<String>() // The conversations that wait to learn whether they are sealed.
     private val askedOn = HashMap<String, Connection>() // A refusal holds only for the entries that are waiting.
-    private val outcomes = HashMap<Long, CompletableDeferred<Sent>>()
+    private val outcomes = HashMap<Long, Outcome>()
+    private val obsolete = HashSet<String>() // These copies wait until the store has lost their entries.
     private var lastKey = entries.keys.lastOrNull() ?: 0
     val unsent = MutableStateFlow(entries.values.map { it.unsent })
 
     init {
-        session.listeners += { frame -> if (frame.session != null) pump() }
+        uploads.keepOnly(entries.values.flatMapTo(HashSet()) { it.copies })
+        session.listeners += { frame ->
+            if (frame.session != null) {
+                entries.values.filter { !it.isCopying }.forEach { it.work?.cancel() } // Its network may be gone.
+                pump()
+            }
+        }
     }
 
-    /** The entry is durable after the next commit. */
-    fun add(conversation: String, request: String, fields: JsonObject): Deferred<Sent> {
+    fun entriesOf(conversation: String) = entries.values.filter { it.conversation == conversation }
+
+    fun filesOf(key: Long) = entries[key]?.takeIf { !it.isCopying }?.copies.orEmpty().map(uploads::fileOf)
+
+    /** The entry takes its place at once, and is durable when this returns. */
+    suspend fun add(conversation: String, request: String, fields: JsonObject, files: List<OutgoingFile>): Outcome {
         if (entries.size >= MAX_OUTBOX) throw RefusedException("outbox_full", "$MAX_OUTBOX messages are waiting", true)
-        val entry = Entry(Unsent(++lastKey, conversation, request, fields))
+        lastKey = maxOf(lastKey + 1, session.now()) // The cache may have keys of an earlier chat.
+        val copies = files.map { "$COPY${UUID.randomUUID()}" }
+        val entry = Entry(Unsent(lastKey, conversation, request, fields), written = session.now(), copies = copies)
+        val outcome = Outcome(CompletableDeferred()) { tasks.spawn { discard(entry.key) } }
         entries[entry.key] = entry
+        outcomes[entry.key] = outcome
+        if (files.isNotEmpty()) copy(entry, files)
         save(entry)
         publish()
         pump()
-        return CompletableDeferred<Sent>().also { outcomes[entry.key] = it }
+        rows.commit()
+        return outcome
     }
 
-    fun discard(key: Long) {
-        entries[key]?.takeIf { it.unsent.refusal != null }?.let(::remove)
+    /** Returns false if the entry's request has left. */
+    suspend fun cancel(key: Long): Boolean {
+        val entry = entries[key]?.takeIf { it.device.isEmpty() || it.unsent.refusal != null } ?: return false
+        outcomes.remove(key)?.result?.completeExceptionally(RefusedException("cancelled", "the entry was cancelled"))
+        entry.work?.cancel()
+        remove(entry)
+        pump()
+        rows.commit()
+        return true
     }
+
+    suspend fun discard(key: Long) {
+        if (entries[key]?.unsent?.refusal != null) cancel(key)
+    }
+
+    fun markFolded(entry: Entry) {
+        entry.isFolded = true
+        save(entry)
+    }
+
+    /** Deletes the copies of removed entries, or those of all. Call it after a commit. */
+    fun deleteCopies(ofAll: Boolean) =
+        uploads.delete(obsolete.toList() + if (ofAll) entries.values.flatMap { it.copies } else emptyList())
 
     /** Tells whether entries wait for the conversation, and none of them can be `apart`. */
     fun writesToTimeline(conversation: String): Boolean {
@@ -76,7 +90,7 @@ internal class Outbox(
         return waiting.isNotEmpty() && waiting.all { it.request == "send" && "thread" !in it.fields }
     }
 
-    fun abandon(error: ParleyException) = outcomes.values.forEach { it.completeExceptionally(error) }
+    fun abandon(error: ParleyException) = outcomes.values.forEach { it.result.completeExceptionally(error) }
 
     private fun pump() {
         val connection = session.online ?: return
@@ -92,7 +106,14 @@ internal class Outbox(
                 tasks.spawn { ask(connection, entry.conversation) }
                 continue
             }
+            // A later entry must not overtake a file that has to be uploaded again.
+            if (entry.copies.isNotEmpty()) blocked += entry.conversation
+            if (entry.work != null) continue
             if (entry.key !in inFlight) {
+                if (entry.copies.isNotEmpty() && entry.uploadedOn !== connection && !isBarred(entry)) {
+                    beginUpload(connection, entry)
+                    continue
+                }
                 if (inFlight.size >= MAX_IN_FLIGHT) return
                 inFlight += entry.key
                 if (entry.device in setOf("", device) && !isBarred(entry)) stamp(entry, device)
@@ -118,6 +139,58 @@ internal class Outbox(
         pump()
     }
 
+    private suspend fun copy(entry: Entry, files: List<OutgoingFile>) = supervisorScope {
+        val uploaded = entry.attachments
+        val work = async { files.zip(entry.copies) { file, copy -> uploads.copy(file, copy) } }
+        entry.attachments = files.map { it.details } + uploaded
+        entry.isCopying = true
+        entry.work = work
+        publish()
+        try {
+            entry.attachments = work.await() + uploaded
+        } catch (e: Exception) {
+            uploads.delete(entry.copies)
+            if (cancel(entry.key)) throw e
+        }
+        entry.isCopying = false
+        entry.work = null
+    }
+
+    private fun beginUpload(connection: Connection, entry: Entry) {
+        val work = tasks.launch { upload(connection, entry) }
+        entry.work = work
+        tasks.spawn {
+            work.join()
+            entry.work = null
+            pump()
+            rows.commit()
+        }
+    }
+
+    private suspend fun upload(connection: Connection, entry: Entry) {
+        val files = entry.attachments.zip(entry.copies)
+        val total = maxOf(1, files.sumOf { it.first.size }).toDouble()
+        var done = 0L
+        try {
+            for ((file, copy) in files) {
+                uploads.upload(copy, file.sha256.orEmpty(), file.size) { held ->
+                    if (isBarred(entry)) throw sealedOnly()
+                    entry.progress = (done + held) / total
+                    session.changed.fire()
+                }
+                done += file.size
+            }
+            entry.progress = 1.0
+        } catch (e: ParleyException) {
+            if (isTransient(e)) return delay(e.retryAfterMs + backoff(entry.failures++))
+            if (entry.device.isEmpty()) return refuse(entry, e) // Otherwise the message may have arrived.
+        }
+        entry.uploadedOn = connection
+    }
+
+    private fun isTransient(e: ParleyException) =
+        e.isRetryable && !(e.code == "too_fast" && e.retryAfterMs > LONGEST_WAIT)
+
     private fun stamp(entry: Entry, device: String) {
         entry.tried = session.now()
         if (entry.device.isEmpty()) {
@@ -141,12 +214,13 @@ internal class Outbox(
                 else -> sealed.guard(plainFor) { connection.request(entry.unsent.request, fields).sent }
             }
             if (sent != null) {
-                onStored(sent)
+                entry.sent = sent
+                onStored(entry, sent)
                 remove(entry)
-                outcomes.remove(entry.key)?.complete(sent)
+                outcomes.remove(entry.key)?.result?.complete(sent)
             }
         } catch (e: ParleyException) {
-            if (e.isRetryable && !(e.code == "too_fast" && e.retryAfterMs > LONGEST_WAIT)) {
+            if (isTransient(e)) {
                 pause = maxOf(e.retryAfterMs, SHORTEST_WAIT)
                 notBefore[entry.conversation] = maxOf(notBefore[entry.conversation] ?: 0, steadyTime() + pause)
             } else {
@@ -168,34 +242,46 @@ internal class Outbox(
     /** Looks in history for an entry that left as another device, or before the sealing. If missing, it is new. */
     private suspend fun find(entry: Entry, device: String): Sent? {
         if (entry.device != device) delay(LATE_ARRIVAL - (session.now() - entry.tried) / 1000)
-        val wanted = ClientId(entry.device, "${entry.counter}")
+        val wanted = entry.clientId
         val fields = mutableMapOf<String, Any>("since" to entry.counter - CLOCK_SKEW * 1000, "limit" to PAGE)
         while (true) {
             val page = session.history(entry.conversation, fields) ?: break
             page.messages.find { it.clientId == wanted }?.run { return Sent(conversation, seq, time, repeated = true) }
-            if (!page.more) break
+            if (!page.more || page.messages.isEmpty()) break
             fields["from"] = page.messages.last().seq + 1
         }
         entry.device = ""
+        entry.isFolded = false
         return null
     }
 
     private fun refuse(entry: Entry, error: ParleyException) {
-        if (outcomes.remove(entry.key)?.completeExceptionally(error) == true) return remove(entry)
+        val outcome = outcomes.remove(entry.key)
+        if (outcome?.isAwaited == true) remove(entry)
+        outcome?.result?.completeExceptionally(error)
         entry.unsent = entry.unsent.copy(refusal = Error(error.code, error.text, error.isRetryable))
         save(entry)
         publish()
     }
 
-    private fun save(entry: Entry) = rows.put(entry.row, Entry.serializer(), entry)
+    private fun save(entry: Entry) {
+        if (entry.key in entries) rows.put(entry.row, Entry.serializer(), entry)
+    }
 
     private fun remove(entry: Entry) {
         entries.remove(entry.key)
         rows.delete(entry.row)
         publish()
+        if (!obsolete.addAll(entry.copies)) return
+        tasks.spawn {
+            rows.commit()
+            uploads.delete(entry.copies)
+            obsolete -= entry.copies.toSet()
+        }
     }
 
     private fun publish() {
         unsent.value = entries.values.map { it.unsent }
+        session.changed.fire()
     }
 }

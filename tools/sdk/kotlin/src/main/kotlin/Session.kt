@@ -49,6 +49,15 @@ internal class Session(
     var resume: () -> List<Fields> = { emptyList() }
     var features = emptyList<String>()
     var online: Connection? = null
+    var address = url // The node of the last attempt.
+    var onLoggedOut: () -> Unit = {}
+
+    /** Fires after each frame, and whenever else something that is shown or must be asked may have changed. */
+    val changed = Signal()
+
+    /** The last attempt to connect has failed, or its connection has ended. */
+    var isUnreachable = false
+        private set
 
     private val loggedIn = Signal()
     private val woken = Signal()
@@ -100,19 +109,27 @@ internal class Session(
     suspend fun request(name: String, fields: Fields): ServerFrame = awaitOnline().request(name, fields)
 
     /** Returns null if the node refuses for good, as for a conversation that does not exist. */
-    suspend fun history(conversation: String, fields: Fields): HistoryPage? = try {
-        request("history", fields + ("conversation" to conversation)).history
+    suspend fun ask(name: String, fields: Fields): ServerFrame? = try {
+        request(name, fields)
     } catch (e: RefusedException) {
         if (e.isRetryable) throw e else null
     }
 
+    suspend fun history(conversation: String, fields: Fields): HistoryPage? =
+        ask("history", fields + ("conversation" to conversation))?.history
+
     suspend fun setAway(away: Boolean) {
+        val isLaunch = !isAway && online == null && !isUnreachable
         isAway = away
-        if (!away) {
-            woken.fire()
-            online?.doubt()
-        }
+        if (!away && !isLaunch) wake()
         tellPresence()
+    }
+
+    /** Ends a pause, or tests the connection. */
+    fun wake() {
+        failures = 0
+        woken.fire()
+        connection?.doubt()
     }
 
     suspend fun keepOnline(): Nothing {
@@ -129,10 +146,9 @@ internal class Session(
                     throw ClosedException(e.code, e.text, e)
                 }
                 state.value = State(Phase.OFFLINE, e)
-                if (!skipsBackoff) {
-                    delay(e.retryAfterMs)
-                    woken.await(backoff(failures++))
-                }
+                isUnreachable = true
+                changed.fire()
+                if (!skipsBackoff) woken.await(e.retryAfterMs + backoff(failures++))
                 skipsBackoff = false
             }
         }
@@ -143,6 +159,7 @@ internal class Session(
         val next = untried.removeFirstOrNull() ?: url.also { untried = ArrayDeque(nodes) }
         val opened = Connection(options.client ?: defaultClient, next, ::receive)
         connection = opened
+        address = next
         opened.serve {
             orNull { logIn(opened) } // `receive` ends the connection at a refusal.
         }
@@ -175,6 +192,7 @@ internal class Session(
         if (frame.closing != null || online == null) refusalOf(frame)?.let { throw it }
         frame.session?.takeIf { online == null }?.let { accept(it.device, it.token, it.time) }
         listeners.toList().forEach { it(frame) }
+        changed.fire()
         frame.welcome?.let {
             learn(it.nodes)
             features = it.features
@@ -197,6 +215,7 @@ internal class Session(
         credentials = null
         failures = 0
         online = connection
+        isUnreachable = false
         loggedIn.fire()
         state.value = State(Phase.ONLINE)
     }
@@ -216,6 +235,7 @@ internal class Session(
         expectsLateLogin = error.code != "replaced"
         if (error.code == "replaced") return wasExpected
         if (error.code in setOf("revoked", "wrong_credentials", "token_expired") && me.token.isNotEmpty()) {
+            if (error.code != "token_expired") onLoggedOut()
             me.token = ""
             save()
             skipsBackoff = true

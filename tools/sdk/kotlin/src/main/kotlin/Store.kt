@@ -1,10 +1,14 @@
 package parley.chat
 
 import java.io.Closeable
+import java.io.File
 import java.io.IOException
 
-/** Keeps the token, the cursors and the outbox of one device. Its methods may block, and are called one at a time. */
+/** Keeps token, cursors, outbox and cache of one device. Its methods may block, and are called one at a time. */
 interface Store : Closeable {
+    /** The folder for the outbox's copies of files. Without one they lie in the system's temporary folder. */
+    val uploadFolder: File? get() = null
+
     /** Returns all rows. Throws if the store is damaged, or if another chat uses it. */
     @Throws(IOException::class)
     fun open(): Map<String, String>

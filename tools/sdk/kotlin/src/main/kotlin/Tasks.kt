@@ -26,8 +26,14 @@ internal class Signal {
         next = CompletableDeferred()
     }
 
-    suspend fun await(ms: Long = Long.MAX_VALUE) {
+    suspend fun await() = next.await()
+
+    suspend fun await(ms: Long) {
         withTimeoutOrNull(ms) { next.await() }
+    }
+
+    suspend fun until(holds: () -> Boolean) {
+        while (!holds()) await()
     }
 }
 
@@ -49,8 +55,10 @@ internal class Tasks {
 
     /** Runs [block] in the background. Its failure ends the chat. */
     fun spawn(block: suspend CoroutineScope.() -> Unit) {
-        scope.launch(block = block)
+        launch(block)
     }
+
+    fun launch(block: suspend CoroutineScope.() -> Unit) = scope.launch(block = block)
 
     /** Awaits [block], or throws [error] if the chat ends first. */
     suspend fun <T> call(block: suspend CoroutineScope.() -> T): T {

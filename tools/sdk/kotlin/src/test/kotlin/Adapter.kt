@@ -2,6 +2,7 @@ package parley.chat
 
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.CoroutineStart
+import kotlinx.coroutines.Deferred
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.Job
 import kotlinx.coroutines.channels.Channel
@@ -25,8 +26,10 @@ import kotlinx.serialization.json.buildJsonObject
 import kotlinx.serialization.json.encodeToJsonElement
 import kotlinx.serialization.json.jsonObject
 import kotlinx.serialization.json.jsonPrimitive
+import kotlinx.serialization.json.longOrNull
 import parley.chat.model.ContentMessage
 import parley.chat.model.SendMessageBody
+import parley.chat.model.Sent
 import java.io.File
 
 // Lets the conformance suite drive the library (tests/clients/README.md).
@@ -46,9 +49,35 @@ private fun JsonObject.text(name: String) = getValue(name).jsonPrimitive.content
 
 private fun Unsent.asRefused() = mapOf("text" to text, "code" to refusal?.code)
 
+private fun JsonObject.number(name: String) = this[name]?.jsonPrimitive?.longOrNull
+
+private inline fun <reified T> extended(value: T, vararg fields: Pair<String, Any?>) =
+    jsonOf(parleyJson.encodeToJsonElement(value).jsonObject + fields)
+
+private fun WindowRow.asJson() = extended(
+    message,
+    "key" to key,
+    "name" to name,
+    "file" to (message as? ContentMessage)?.run { file ?: attachments?.firstOrNull() }?.name,
+    "receipt" to receipt?.name?.lowercase(),
+    "refused" to unsent?.refusal?.code,
+)
+
+private fun WindowState.asJson() = mapOf(
+    "messages" to rows.map { it.asJson() },
+    "at_end" to isAtEnd,
+    "pins" to pins.map { (it as? ContentMessage)?.text },
+    "typing" to typing,
+    "can" to can,
+    "sealed" to isSealed,
+).let(::jsonOf)
+
+private fun List<ListRow>.asJson() = named("conversations", map { extended(it.conversation, "title" to it.title) })
+
 private class Adapter(val chat: Chat, val scope: CoroutineScope) {
     private val isStalled = MutableStateFlow(false)
     private val lives = HashMap<String, MutableStateFlow<JsonElement?>>()
+    private val windows = HashMap<Pair<String, Long?>, Window>()
     private var pieces = Channel<String>()
 
     init {
@@ -70,17 +99,42 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
         MutableStateFlow<JsonElement?>(null).also { last -> scope.launch { flow.collect(last) } }
     }.filterNotNull().first()
 
+    private fun windowOf(to: String, x: JsonObject) = windows.getOrPut(chat.idOf(to) to x.number("thread")) {
+        chat.window(to, 20, x.number("thread"), x.number("at")).apply {
+            scope.launch(Dispatchers.Unconfined) { states.collect { write(named("window", it.asJson())) } }
+        }
+    }
+
     private fun refusedIn(to: String) =
         chat.unsent.value.filter { it.conversation == chat.idOf(to) && it.refusal != null }
 
     suspend fun carryOut(name: String, x: JsonObject, onQueued: () -> Unit): JsonElement {
         val to = x["to"]?.jsonPrimitive?.content.orEmpty()
         val key = "$name ${chat.idOf(to)}"
+        val content = SendMessageBody(text = x["text"]?.jsonPrimitive?.content, thread = x.number("thread"))
+        val seq = x.number("seq") ?: 0
+        suspend fun stored(outcome: Deferred<Sent>) = parleyJson.encodeToJsonElement(outcome.also { onQueued() }.await())
         when (name) {
-            "send" -> {
-                val outcome = chat.enqueue(to, SendMessageBody(text = x.text("text")))
-                onQueued()
-                return parleyJson.encodeToJsonElement(outcome.await())
+            "send" -> return stored(chat.enqueue(to, content))
+            "send_file" -> return stored(chat.enqueueFile(to, OutgoingFile(File(x.text("path"))), content = content))
+            "edit" -> return stored(chat.enqueueEdit(to, seq, content))
+            "react" -> return stored(chat.enqueueReaction(to, seq, x.text("reaction")))
+            "read" -> chat.markRead(to, seq).also { onQueued() }.await()
+            "window" -> return windowOf(to, x).states.first().asJson()
+            "move" -> when (x.text("where")) {
+                "older" -> windowOf(to, x).older()
+                "newer" -> windowOf(to, x).newer()
+                else -> windowOf(to, x).jump(x.number("where"))
+            }
+            "cancel" -> {
+                val unsent = windowOf(to, x).states.first().rows.find { it.key == x.text("key") }?.unsent
+                return named("cancelled", unsent != null && chat.cancel(unsent.key))
+            }
+            "network" -> chat.networkChanged()
+            "push_token" -> chat.setPushToken(x.text("app"), x.text("token"))
+            "notification" -> {
+                val data = x.getValue("payload").jsonObject.mapValues { (it.value as? JsonPrimitive)?.content }
+                return chat.placeOf(data).let { jsonOf(mapOf("conversation" to it?.conversation, "seq" to it?.seq)) }
             }
             "request" -> {
                 val frame = chat.request(x.text("name"), x["fields"]?.jsonObject ?: empty)
@@ -89,7 +143,7 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
             "refused" -> return named("messages", refusedIn(to).map { it.asRefused() })
             "discard" -> refusedIn(to).forEach { chat.discard(it.key) }
             "view" -> return present(key, chat.view(to).map { named("messages", it) })
-            "list" -> return present(key, chat.conversations.map { named("conversations", it) })
+            "list" -> return present(key, chat.list.map { it.asJson() })
             "can" -> return present(key, chat.can(to.ifEmpty { null }).map { named("can", it) })
             "growing" -> return present(key, chat.growing(to).map { all -> named("texts", all.map { it.text }) })
             "grow" -> {
@@ -119,7 +173,8 @@ private suspend fun answer(id: JsonElement, command: suspend (onQueued: () -> Un
 }
 
 fun main(): Unit = runBlocking {
-    val features = """["store", "views", "grow", "growing", "background", "stall", "surrogates", "can"]"""
+    val features = """["store", "views", "grow", "growing", "background", "stall", "surrogates", "can",
+        "cache", "outbox", "windows", "life"]"""
     write(Json.parseToJsonElement("""{"adapter": {"name": "Kotlin", "features": $features}}""").jsonObject)
     val input = System.`in`.bufferedReader()
     var adapter: Adapter? = null

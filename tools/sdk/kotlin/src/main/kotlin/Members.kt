@@ -1,0 +1,66 @@
+package parley.chat
+
+import kotlinx.serialization.Serializable
+import parley.chat.model.ContentMessage
+import parley.chat.model.Message
+import parley.chat.model.ServerFrame
+
+/** The cursors of the furthest other member, and a setting of the room. */
+@Serializable
+private data class Marks(val delivered: Long = 0, val read: Long = 0, val threadsApart: Boolean = false)
+
+/** Follows the receipts and the typing of a conversation's other members. */
+internal class Members(session: Session, private val rows: Rows, private val id: String) : Live(session) {
+    private val doubt = Doubt()
+    private val names = HashMap<String, String>() // By the users' ids.
+    private val typingUntil = LinkedHashMap<String, Long>()
+    private val ownId = userId(session.me.user)
+    private var marks: Marks
+        get() = rows.get(CACHED_MEMBERS + id, Marks.serializer()) ?: Marks()
+        set(value) = rows.put(CACHED_MEMBERS + id, Marks.serializer(), value)
+
+    val keepsThreadsApart get() = marks.threadsApart
+    override val isStale get() = doubt.isRaised
+
+    fun typing(): List<String> {
+        typingUntil.values.removeAll { it <= steadyTime() }
+        return typingUntil.keys.mapNotNull(names::get)
+    }
+
+    fun receiptOf(message: Message): ReceiptState? = when {
+        message !is ContentMessage || message.sender != session.me.user || message.seq == 0L -> null
+        message.seq <= marks.read -> ReceiptState.READ
+        message.seq <= marks.delivered -> ReceiptState.DELIVERED
+        else -> ReceiptState.SENT
+    }
+
+    override fun receive(frame: ServerFrame) {
+        if (mayChangeMembers(frame, id)) doubt.raise()
+        frame.receipt?.run { if (conversation == id) raise(userId, delivered, read) }
+        frame.typing?.run {
+            if (conversation == id && userId != ownId) typingUntil[userId] = steadyTime() + TYPING_LASTS
+        }
+        ((frame.message ?: frame.live) as? ContentMessage)?.takeIf { it.conversation == id }?.run {
+            typingUntil -= senderId
+            if (apart != true && senderId in names) raise(senderId, seq, seq) // Writing counts as reading.
+        }
+    }
+
+    override suspend fun refresh() = doubt.settle {
+        val page = session.ask("members", mapOf("room" to id, "limit" to MAX_MEMBERS_WITH_RECEIPTS))?.members
+        names.clear()
+        for (member in page?.takeIf { it.total <= MAX_MEMBERS_WITH_RECEIPTS }?.members.orEmpty()) {
+            names[member.userId] = member.name
+            raise(member.userId, member.delivered, member.read)
+        }
+        if ("additions" in session.features && (page == null || page.type != null)) {
+            val room = session.ask("get_room", mapOf("room" to id))?.room
+            marks = marks.copy(threadsApart = room?.threadsApart == true)
+        }
+    }
+
+    private fun raise(user: String, delivered: Long, read: Long) {
+        if (user == ownId) return
+        marks = marks.let { it.copy(delivered = maxOf(it.delivered, delivered), read = maxOf(it.read, read)) }
+    }
+}

@@ -1,0 +1,97 @@
+package parley.chat
+
+/** Keeps the range of a window. It takes pages from the cache if it can, and otherwise from the node. */
+internal class Pager(
+    session: Session,
+    private val conversation: CachedConversation,
+    private val pageSize: Int,
+    private val thread: Long?,
+) : Live(session) {
+    var timeline = Timeline(1, 0, thread)
+        private set
+    private val capacity = maxOf(MAX_WINDOW_MESSAGES.toLong(), 2L * pageSize).coerceAtMost(1L shl 30).toInt()
+    private val tail get() = conversation.tail
+    private var anchor: Long? = null // The window moves here once the cache has come so far.
+    private var wantsOlder = 0
+    private var wantsNewer = 0
+    private var doubted = 0L // The records up to here must be read again.
+    private var limit = 0 // It grows while pages have little to show.
+    private var wasAtEnd = true
+
+    val isAtEnd get() = timeline.head >= tail.head
+    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || conversation.isBehind && timeline.records.isEmpty()
+    val isCurrent get() = !isLoading && !conversation.isBehind && doubted == 0L
+
+    override val isStale: Boolean get() {
+        fill()
+        return conversation.isStale || wantsOlder > 0 || wantsNewer > 0 || doubted > 0
+    }
+
+    /** Moves to a message, or with null to the end. */
+    fun jump(seq: Long?) {
+        anchor = seq?.takeIf { it > tail.head }
+        val at = minOf(seq ?: tail.head, tail.head)
+        timeline = Timeline(at + 1, at, thread)
+        wantsNewer = minOf(pageSize / 2L, tail.head - at).toInt()
+        wantsOlder = pageSize - wantsNewer
+        doubted = 0
+        limit = 0
+    }
+
+    fun older() {
+        wantsOlder = pageSize
+        anchor = null
+        limit = 0
+    }
+
+    fun newer() {
+        wantsNewer = pageSize
+        limit = 0
+    }
+
+    fun restart() = jump(anchor)
+
+    /** The cache has jumped over records that nobody has read. */
+    fun skip() = if (wasAtEnd) restart() else doubt()
+
+    fun doubt() {
+        if (timeline.records.isEmpty() && isAtEnd) restart() else doubted = timeline.head
+    }
+
+    /** Takes what the cache has of the wanted pages. */
+    fun fill() {
+        anchor?.takeIf { it <= tail.head }?.let(::jump)
+        take(tail)
+        timeline.expire(session::hasPassed)
+    }
+
+    override suspend fun refresh() {
+        if (conversation.isStale) return conversation.refresh()
+        limit = minOf(maxOf(pageSize, 2 * limit), PAGE)
+        when {
+            wantsOlder > 0 -> conversation.read(1, timeline.from - 1, true, limit, thread)?.let(::take)
+            wantsNewer > 0 -> conversation.read(timeline.head + 1, tail.head, false, limit, thread)?.let(::take)
+            else -> readAgain()
+        }
+    }
+
+    private fun take(source: Timeline) {
+        val older = timeline.takeOlder(source, wantsOlder)
+        wantsOlder = if (timeline.isAtStart) 0 else wantsOlder - older
+        wantsNewer -= timeline.takeNewer(source, wantsNewer)
+        if (isAtEnd) wantsNewer = 0
+        if (older > 0) timeline.keepFirst(capacity) else timeline.keepLast(capacity)
+        wasAtEnd = isAtEnd
+    }
+
+    private suspend fun readAgain() {
+        val before = timeline
+        val isCached = thread == null && doubted in tail.from..tail.head
+        val page = if (isCached) tail else conversation.read(1, doubted, true, limit, thread)
+        if (page == null || timeline !== before) return
+        val first = timeline.records.keys.firstOrNull() ?: timeline.from
+        if (page.from <= first) timeline.from = page.records.lowerKey(first)?.let { it + 1 } ?: page.from
+        timeline.renew(page)
+        doubted = if (page.from <= first) 0 else page.from - 1
+    }
+}

@@ -1,0 +1,107 @@
+package parley.chat
+
+import kotlinx.coroutines.CoroutineStart
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.MutableStateFlow
+import kotlinx.coroutines.flow.distinctUntilChanged
+import kotlinx.coroutines.flow.transformWhile
+import kotlinx.coroutines.flow.update
+import kotlinx.coroutines.launch
+import parley.chat.model.Message
+import java.io.Closeable
+import java.util.concurrent.CompletableFuture
+
+/**
+ * A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Windows").
+ *
+ * The calls that page return when [states] has the page. Without a connection they return with what the cache has,
+ * and the rest follows later.
+ */
+class Window internal constructor(
+    private val session: Session,
+    private val tasks: Tasks,
+    private val cache: Cache,
+    private val sealed: SealedConversations,
+    private val id: String,
+    pageSize: Int,
+    private val thread: Long?,
+    at: Long?,
+) : Closeable {
+    private data class Shown(val state: WindowState? = null, val isOpen: Boolean = true)
+
+    // Only the chat's coroutines may touch the cache.
+    private val conversation by lazy { cache.of(id) }
+    private val pager by lazy { Pager(session, conversation, pageSize, thread) }
+    private val permissions = Permissions(session, cache.rows, id)
+    private val members = Members(session, cache.rows, id)
+    private val shown = MutableStateFlow(Shown())
+    private val job = tasks.launch { follow(at) }.apply {
+        invokeOnCompletion { shown.update { it.copy(isOpen = false) } }
+    }
+
+    /** Begins with the present state, and completes when the window or its chat ends. */
+    val states: Flow<WindowState> = shown.transformWhile { (state, isOpen) ->
+        if (state != null) emit(state)
+        isOpen
+    }.distinctUntilChanged()
+
+    @JvmSynthetic
+    suspend fun older() = move { older() }
+
+    @JvmSynthetic
+    suspend fun newer() = move { newer() }
+
+    /** Moves to a message, or without one to the end. */
+    @JvmSynthetic
+    suspend fun jump(seq: Long? = null) {
+        requireSeq("seq", seq)
+        move { jump(seq) }
+    }
+
+    override fun close() = job.cancel()
+
+    fun olderAsync(): CompletableFuture<Unit> = eagerly { older() }
+
+    fun newerAsync(): CompletableFuture<Unit> = eagerly { newer() }
+
+    @JvmOverloads
+    fun jumpAsync(seq: Long? = null): CompletableFuture<Unit> = eagerly { jump(seq) }
+
+    private suspend fun move(how: Pager.() -> Unit): Unit = tasks.call {
+        if (!job.isActive) return@call
+        pager.how()
+        session.changed.fire()
+        session.changed.until { !job.isActive || !publish().isLoading || session.online == null }
+    }
+
+    private suspend fun follow(at: Long?): Unit = cache.watch(conversation, pager, at) {
+        coroutineScope {
+            for (part in listOf(permissions, members)) launch(start = CoroutineStart.UNDISPATCHED) { part.follow() }
+            while (true) {
+                publish()
+                session.changed.await()
+            }
+        }
+    }
+
+    private fun publish(): WindowState {
+        pager.fill()
+        val live = conversation.live.filter { thread == null && pager.isAtEnd && !session.hasPassed(it.expiry) }
+        val stored = (pager.timeline.shown() + live).sortedBy { it.time }
+        val rows = rowsOf(stored, conversation.pending(), conversation.keys, session.me.user, ::isAppended)
+        val pins = conversation.pins.records.values.toList()
+        val typing = members.typing()
+        val people = cache.people.show((rows.map { it.message } + pins).flatMap { it.names } + typing)
+        val state = WindowState(
+            rows.map { it.copy(name = people[it.message.sender]?.shownName, receipt = members.receiptOf(it.message)) },
+            pager.timeline.isAtStart, pager.isAtEnd, pager.isLoading,
+            pins, typing, people, permissions.can, id in sealed,
+        )
+        shown.update { it.copy(state = state) }
+        return state
+    }
+
+    private fun isAppended(draft: Message) = pager.isAtEnd &&
+        if (thread != null) draft.threadRoot == thread else !(draft.mayBeApart && members.keepsThreadsApart)
+}

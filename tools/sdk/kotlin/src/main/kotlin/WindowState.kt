@@ -1,0 +1,41 @@
+package parley.chat
+
+import parley.chat.model.Message
+import parley.chat.model.Profile
+
+/** How far an own message has come, by the furthest other member. */
+enum class ReceiptState { SENT, DELIVERED, READ }
+
+/** A message, an event or a tombstone in a [Window]. */
+data class WindowRow(
+    /** Stays the same while the window is open, also when the node stores an own message. */
+    val key: String,
+    /** Its `seq` is 0 while it is in the outbox. */
+    val message: Message,
+    /** The entry of the outbox, for [Chat.cancel], or with a refusal for [Chat.discard]. */
+    val unsent: Unsent? = null,
+    /** The uploaded share of its files, from 0 to 1. */
+    val progress: Double? = null,
+    /** The sender's display name, once the chat has the profile. */
+    val name: String? = null,
+    val receipt: ReceiptState? = null,
+)
+
+data class WindowState(
+    /** The rows, oldest first. */
+    val rows: List<WindowRow>,
+    val isAtStart: Boolean,
+    /** Only a window at the end gets new messages and those of the outbox. */
+    val isAtEnd: Boolean,
+    /** A page is on its way, or waits for a connection. */
+    val isLoading: Boolean,
+    val pins: List<Message>,
+    /** The names of the users who are typing. */
+    val typing: List<String>,
+    /** The profiles of the users whom rows, pins and [typing] name. */
+    val people: Map<String, Profile>,
+    /** The user's permissions, once they are known. */
+    val can: List<String>?,
+    /** The conversation is encrypted end to end, so this library can neither read nor write it. */
+    val isSealed: Boolean,
+)
