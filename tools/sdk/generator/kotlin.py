@@ -138,6 +138,7 @@ def _union(api: Api, union: Union) -> str:
         "}", "",
         f"internal object {name}Serializer : "
         f"JsonContentPolymorphicSerializer<{name}>({name}::class) {{",
+        "    val tags = setOf(", *(f'        "{x}",' for x in union.members), "    )", "",
         "    override fun selectDeserializer(element: JsonElement): "
         f"DeserializationStrategy<{name}> =",
         f'        when ((element.jsonObject["{union.tag}"] as? JsonPrimitive)?.content) {{',

@@ -5125,6 +5125,13 @@ sealed interface Message {
 }
 
 internal object MessageSerializer : JsonContentPolymorphicSerializer<Message>(Message::class) {
+    val tags = setOf(
+        "message",
+        "event",
+        "revision",
+        "tombstone",
+    )
+
     override fun selectDeserializer(element: JsonElement): DeserializationStrategy<Message> =
         when ((element.jsonObject["type"] as? JsonPrimitive)?.content) {
             "message" -> ContentMessage.serializer()
@@ -5149,6 +5156,45 @@ sealed interface WebhookEvent {
 }
 
 internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<WebhookEvent>(WebhookEvent::class) {
+    val tags = setOf(
+        "message.created",
+        "message.edited",
+        "message.recalled",
+        "reaction.added",
+        "reaction.removed",
+        "room.created",
+        "room.changed",
+        "room.dissolved",
+        "member.added",
+        "member.joined",
+        "member.left",
+        "member.removed",
+        "member.role",
+        "member.asked",
+        "member.refused",
+        "member.invited",
+        "member.banned",
+        "member.unbanned",
+        "member.muted",
+        "user.registered",
+        "user.deleted",
+        "user.locked",
+        "user.unlocked",
+        "user.away",
+        "device.added",
+        "device.revoked",
+        "contact.accepted",
+        "events.lost",
+        "webhook.test",
+        "user.blocked",
+        "user.unblocked",
+        "report.created",
+        "report.decided",
+        "tenant.deleted",
+        "timer.unread",
+        "timer.refused",
+    )
+
     override fun selectDeserializer(element: JsonElement): DeserializationStrategy<WebhookEvent> =
         when ((element.jsonObject["type"] as? JsonPrimitive)?.content) {
             "message.created" -> MessageCreatedEvent.serializer()

@@ -39,8 +39,12 @@ internal class Cache(
 
     override val isStale get() = list.isCurrent && waiting().isNotEmpty()
 
-    override suspend fun refresh() = waiting().maxBy { it.extent.active }.run {
-        if (extent.isLeft || extent.head == 0L && extent.answered.isEmpty() && isCrowded) evict() else refresh()
+    override suspend fun refresh() {
+        val x = waiting().minWith(compareBy({ it.failedAt }, { -it.extent.active }))
+        if (x.extent.run { isLeft || head == 0L && answered.isEmpty() && isCrowded }) return x.evict()
+        x.failedAt = steadyTime()
+        x.refresh()
+        x.failedAt = 0
     }
 
     override fun receive(frame: ServerFrame) {
@@ -101,6 +105,7 @@ internal class Cache(
         people.clear()
         all.keys.toList().forEach(::remove)
         rows.clear(CACHE)
+        session.changed.fire()
     }
 
     /** Writes changes as soon as the store is free. */
@@ -123,7 +128,7 @@ internal class Cache(
 
     private fun make(id: String, extent: Extent): CachedConversation =
         CachedConversation(id, extent, session, rows, outbox) {
-            unsaved += it
+            if (all[id] === it) unsaved += it // An answer may come after the removal.
             list.takeLast(id, it.tail)
             session.changed.fire()
         }

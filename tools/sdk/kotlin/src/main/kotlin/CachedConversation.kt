@@ -60,11 +60,16 @@ internal class CachedConversation(
     private var epoch = 0 // Rises when the answers that are on their way become void.
     private var pinEvents = 0
     private var outdatings = 0
+    private var isUnchecked = false
+    private var shortReads = 0
     private var gapClosesAt = 0L
     private val user get() = session.me.user
 
-    val isBehind get() = extent.needsPage || extent.head < extent.wanted
-    private val isDue get() = extent.needsPage || isBehind && gapClosesAt <= steadyTime()
+    /** The time of the last failed refresh. It lets other conversations go first. */
+    var failedAt = 0L
+    private val mustAsk get() = extent.needsPage || isUnchecked
+    val isBehind get() = mustAsk || extent.head < extent.wanted
+    private val isDue get() = mustAsk || isBehind && gapClosesAt <= steadyTime()
     val isStale get() = isDue || extent.needsPins || extent.outdated.isNotEmpty()
 
     /** Returns the own entries that [tail] does not reflect yet. */
@@ -72,7 +77,7 @@ internal class CachedConversation(
 
     fun watch(pager: Pager, hasPins: Boolean) {
         pagers += pager
-        if (extent.head == 0L) extent.needsPage = true
+        check()
         if (hasPins && !extent.keepsPins) {
             extent.keepsPins = true
             extent.needsPins = true
@@ -80,11 +85,17 @@ internal class CachedConversation(
         changed()
     }
 
+    /** Asks once for what follows the head. The answer also tells what retention has deleted. */
+    fun check() {
+        isUnchecked = true
+    }
+
     fun unwatch(pager: Pager) {
         pagers -= pager
         if (pagers.isNotEmpty()) return
         live.clear()
         keys.clear()
+        isUnchecked = false
         if (extent.isLeft) evict()
     }
 
@@ -132,6 +143,7 @@ internal class CachedConversation(
     fun hide(seqs: List<Long>) {
         for (seq in seqs) {
             early.remove(seq)
+            extent.answered.removeAll { it.sent?.seq == seq }
             everywhere { timeline -> timeline.change(seq) { it.erased(TombstoneWhy.HIDDEN) } }
         }
         changed()
@@ -145,6 +157,7 @@ internal class CachedConversation(
 
     /** Drops messages and pins, and reads them again. Windows show theirs until then. */
     fun invalidate() {
+        early.clear()
         empty()
         extent.needsPage = pagers.isNotEmpty() || !extent.isLeft
         extent.needsPins = extent.keepsPins && extent.needsPage
@@ -179,8 +192,8 @@ internal class CachedConversation(
         val hasNoUse = tail.records.isEmpty() && (pagers.isEmpty() || tail.head == 0L)
         when {
             isDue && (hasNoUse || extent.wanted - tail.head > MAX_CACHED_MESSAGES) -> readEnd()
-            isDue && tail.head < extent.wanted -> readOn()
-            extent.needsPage -> readEnd()
+            extent.needsPage && tail.head >= extent.wanted -> readEnd()
+            isDue -> readOn()
             extent.needsPins -> readPins()
             else -> extent.outdated.firstOrNull()?.let { readAgain(it) }
         }
@@ -204,7 +217,7 @@ internal class CachedConversation(
         val found = Timeline(1, 0)
         val page = ask(mapOf("back" to true, "limit" to CACHED_PAGE), found) ?: return
         if (page.more) page.messages.firstOrNull()?.let { found.from = it.seqBefore + 1 }
-        found.head = maxOf(page.head, page.messages.lastOrNull()?.seq ?: 0, wanted)
+        found.head = page.head
         extent.needsPage = false
         if (tail.head > 0 && found.from <= tail.head + 1) {
             appendAll(page.messages, found.head)
@@ -216,14 +229,23 @@ internal class CachedConversation(
             pagers.forEach(Pager::skip)
         }
         extend(found)
+        noteEnd(wanted)
     }
 
     private suspend fun readOn() {
         val wanted = extent.wanted
-        val found = Timeline(1, 0)
-        val page = ask(mapOf("from" to tail.head + 1, "limit" to PAGE), found) ?: return
-        val records = page.messages.map { found.records[it.seq] ?: it }
-        appendAll(records, if (page.more && records.isNotEmpty()) 0 else wanted)
+        val page = ask(mapOf("from" to tail.head + 1, "limit" to PAGE), Timeline(1, 0)) ?: return
+        val hasMore = page.more && page.messages.isNotEmpty()
+        appendAll(page.messages, if (hasMore) 0 else page.head)
+        if (hasMore) reach(page.head) else noteEnd(wanted)
+    }
+
+    /** History may lag behind a push for a moment, and never reaches a seq that the user may not read. */
+    private fun noteEnd(wanted: Long) {
+        isUnchecked = false
+        shortReads = if (tail.head < wanted) shortReads + 1 else 0
+        if (shortReads > 0) gapClosesAt = steadyTime() + GAP_TIMEOUT
+        if (shortReads > 2) extent.wanted = tail.head
     }
 
     private suspend fun readPins() {
@@ -259,7 +281,8 @@ internal class CachedConversation(
         page.messages.forEach(found::put)
         changes.forEach { it(found) }
         if (page.first > 0) trim(page.first)
-        return page
+        recognise(page.messages.filter { it.seq <= tail.head })
+        return page.copy(messages = page.messages.map { found.records[it.seq] ?: it })
     }
 
     // -- records -----------------------------------------------------------------------------------------------------

@@ -32,6 +32,7 @@ import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
+import kotlinx.coroutines.yield
 import kotlinx.serialization.json.jsonObject
 import okhttp3.HttpUrl.Companion.toHttpUrl
 import okhttp3.RequestBody
@@ -180,7 +181,12 @@ class Chat private constructor(
                 show {
                     pager.fill()
                     val shown = pager.timeline.shown().takeLast(last)
-                    val isReady = if (session.isUnreachable) shown.isNotEmpty() else cache.list.isCurrent && pager.isCurrent
+                    val isReady = if (session.isUnreachable) {
+                        shown.isNotEmpty()
+                    } else {
+                        cache.list.isCurrent &&
+                            pager.isCurrent
+                    }
                     hasBegun = hasBegun || isReady
                     shown.takeIf { hasBegun }
                 }
@@ -365,13 +371,16 @@ class Chat private constructor(
 
     /** Closes the chat and empties the store. If the node is away, the next chat on the store revokes the token. */
     @JvmSynthetic
-    suspend fun logout() = end(ClosedException("logged_out", "the device has logged out")) {
-        if (isClosed) throw ClosedException("closed", "a closed chat cannot log out")
-        cache.drop()
-        revoker.forget(session.me)
-        rows.commit()
-        outbox.deleteCopies(ofAll = true)
-        withTimeoutOrNull(LOGOUT_TIMEOUT) { revoker.revoke() }
+    suspend fun logout() {
+        withContext(NonCancellable) { orNull { tasks.call { emptyScreens() } } }
+        end(ClosedException("logged_out", "the device has logged out")) {
+            if (isClosed) throw ClosedException("closed", "a closed chat cannot log out")
+            cache.drop()
+            revoker.forget(session.me)
+            rows.commit()
+            outbox.deleteCopies(ofAll = true)
+            withTimeoutOrNull(LOGOUT_TIMEOUT) { revoker.revoke() }
+        }
     }
 
     /** Ends the chat, and blocks until the store is written and released. */
@@ -444,6 +453,13 @@ class Chat private constructor(
         for (part in listOf(cache.list, cache, cache.people)) launch(start = UNDISPATCHED) { part.follow() }
         launch { cache.keepSaving() }
         cache.keepExpiring()
+    }
+
+    /** Lets windows and lists show one last state. */
+    private suspend fun emptyScreens() {
+        session.isUnreachable = true
+        cache.drop()
+        yield()
     }
 
     private fun listed() = cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting)

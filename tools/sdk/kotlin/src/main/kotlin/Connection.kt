@@ -5,7 +5,6 @@ import kotlinx.coroutines.channels.Channel
 import kotlinx.coroutines.channels.trySendBlocking
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.launch
-import kotlinx.coroutines.withTimeoutOrNull
 import kotlinx.serialization.json.JsonArray
 import kotlinx.serialization.json.JsonElement
 import kotlinx.serialization.json.JsonObject
@@ -140,7 +139,7 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
     /** The ping does not wait for credit, because a refusal is a sign of life too. */
     private fun probe(patience: Long) {
         deadline = minOf(deadline ?: Long.MAX_VALUE, steadyTime() + patience)
-        tell("ping")
+        socket.send("""{"id":${++lastId},"ping":{}}""")
         probed.fire()
     }
 

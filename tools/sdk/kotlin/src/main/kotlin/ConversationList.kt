@@ -96,7 +96,8 @@ internal class ConversationList(
         if (changes.isRaised) return changes.settle(::readChanges)
         // Any `read` clears the mark "unread", so such a row comes with the changes.
         if (doubted.keys.removeAll { rows[it]?.unreadFrom != null }) changes.raise()
-        for (id in doubted.keys.toList()) { // The read cursor never moves back, so this only asks.
+        for (id in doubted.keys.shuffled()) { // A row that fails must not always be the first.
+            // The read cursor never moves back, so this only asks.
             session.ask("read", mapOf("conversation" to id, "seq" to 0)) ?: doubted.remove(id)
         }
         if (doubted.isNotEmpty()) delay(REFRESH_PAUSE)
@@ -106,7 +107,12 @@ internal class ConversationList(
     private suspend fun readChanges() {
         val since = cursor?.takeIf { it.isNotEmpty() && "changes" in session.features }
         val unlisted = if (since == null) HashSet(rows.keys) else HashSet()
-        val first = readPage(mapOf("with_cursor" to true.takeIf { "changes" in session.features }, "changed_since" to since))
+        val first = readPage(
+            mapOf(
+                "with_cursor" to true.takeIf { "changes" in session.features },
+                "changed_since" to since,
+            ),
+        )
         var page = first
         while (page != null) {
             page.conversations.forEach { unlisted -= it.conversation }

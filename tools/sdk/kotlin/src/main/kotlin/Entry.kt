@@ -83,7 +83,9 @@ internal class Entry(
             "sender" to user, "sender_id" to userId(user),
             "client_id" to sent?.let { mapOf("device" to device, "counter" to "$counter") },
         )
-        val decode = { fields: Fields -> parleyJson.decodeFromJsonElement(Message.serializer(), jsonOf(fields + header)) }
+        val decode = { fields: Fields ->
+            parleyJson.decodeFromJsonElement(Message.serializer(), jsonOf(fields + header))
+        }
         val draft = try {
             decode(unsent.fields + files())
         } catch (_: IllegalArgumentException) { // A request may leave out what a record must have.
@@ -97,7 +99,10 @@ internal class Entry(
         val complete = { file: JsonElement -> mapOf("type" to "", "sha256" to "") + file.jsonObject }
         val all = (unsent.fields["attachments"] as? JsonArray)?.map(complete)
         val single = all?.singleOrNull()?.takeIf { unsent.text.isNullOrEmpty() }
-        return mapOf("file" to (single ?: unsent.fields["file"]?.let(complete)), "attachments" to all.takeIf { single == null })
+        return mapOf(
+            "file" to (single ?: unsent.fields["file"]?.let(complete)),
+            "attachments" to all.takeIf { single == null },
+        )
     }
 }
 

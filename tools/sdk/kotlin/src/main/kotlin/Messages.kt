@@ -24,7 +24,9 @@ internal fun fieldsOf(content: SendMessageBody): Fields =
 
 internal val Message.expiry: Long? get() = (this as? ContentMessage)?.expires ?: (this as? RevisionMessage)?.expires
 
-internal fun requireSeq(name: String, seq: Long?) = require(seq == null || seq > 0) { "$name must be at least 1, not $seq" }
+internal fun requireSeq(name: String, seq: Long?) = require(seq == null || seq > 0) {
+    "$name must be at least 1, not $seq"
+}
 
 internal val Message.threadRoot: Long? get() = (this as? ContentMessage)?.thread
 

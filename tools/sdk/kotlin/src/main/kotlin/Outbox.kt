@@ -259,6 +259,7 @@ internal class Outbox(
         val outcome = outcomes.remove(entry.key)
         if (outcome?.isAwaited == true) remove(entry)
         outcome?.result?.completeExceptionally(error)
+        entry.isFolded = false
         entry.unsent = entry.unsent.copy(refusal = Error(error.code, error.text, error.isRetryable))
         save(entry)
         publish()

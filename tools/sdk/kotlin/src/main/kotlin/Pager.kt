@@ -30,6 +30,7 @@ internal class Pager(
     /** Moves to a message, or with null to the end. */
     fun jump(seq: Long?) {
         anchor = seq?.takeIf { it > tail.head }
+        if (anchor != null) conversation.check()
         val at = minOf(seq ?: tail.head, tail.head)
         timeline = Timeline(at + 1, at, thread)
         wantsNewer = minOf(pageSize / 2L, tail.head - at).toInt()
@@ -61,6 +62,7 @@ internal class Pager(
     /** Takes what the cache has of the wanted pages. */
     fun fill() {
         anchor?.takeIf { it <= tail.head }?.let(::jump)
+        if (!conversation.isBehind) anchor = null // No message has that seq.
         take(tail)
         timeline.expire(session::hasPassed)
     }

@@ -9,7 +9,10 @@ import parley.chat.model.SetPushBody
 data class Place(val conversation: String, val seq: Long?)
 
 internal fun placeOf(user: String, payload: Map<String, Any?>): Place? {
-    val id = (payload["conversation"] as? String)?.takeIf { it.matches(Regex("[0-9a-f]{32}")) && it.any { x -> x != '0' } }
+    val id = (payload["conversation"] as? String)?.takeIf {
+        it.matches(Regex("[0-9a-f]{32}")) &&
+            it.any { x -> x != '0' }
+    }
     val seq = payload["seq"].let { (it as? Number)?.toLong() ?: (it as? String)?.toLongOrNull() }
     return if (id == null || payload["user"] != user) null else Place(id, seq?.takeIf { it > 0 })
 }

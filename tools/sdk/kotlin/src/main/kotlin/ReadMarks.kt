@@ -3,6 +3,7 @@ package parley.chat
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.Deferred
 import kotlinx.serialization.builtins.serializer
+import parley.chat.model.ServerFrame
 
 /** The part of the outbox that passes all else: the highest read mark of each conversation. */
 internal class ReadMarks(session: Session, private val rows: Rows) : Live(session) {
@@ -19,6 +20,15 @@ internal class ReadMarks(session: Session, private val rows: Rows) : Live(sessio
     }
 
     fun abandon(error: ParleyException) = outcomes.values.forEach { it.completeExceptionally(error) }
+
+    /** After a restore a seq may be that of a message which the user has not seen. */
+    override fun receive(frame: ServerFrame) {
+        if (!session.isReset(frame)) return
+        abandon(RefusedException("cancelled", "the node was restored from a backup"))
+        outcomes.clear()
+        waiting.clear()
+        rows.clear(READ)
+    }
 
     override suspend fun refresh() {
         val (id, seq) = waiting.entries.first()

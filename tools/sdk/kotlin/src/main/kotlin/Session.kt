@@ -2,7 +2,6 @@ package parley.chat
 
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.currentCoroutineContext
-import kotlinx.coroutines.delay
 import kotlinx.coroutines.ensureActive
 import kotlinx.coroutines.flow.MutableStateFlow
 import kotlinx.coroutines.withContext
@@ -57,7 +56,6 @@ internal class Session(
 
     /** The last attempt to connect has failed, or its connection has ended. */
     var isUnreachable = false
-        private set
 
     private val loggedIn = Signal()
     private val woken = Signal()
@@ -141,13 +139,13 @@ internal class Session(
                 connect()
             } catch (e: ParleyException) {
                 currentCoroutineContext().ensureActive()
+                isUnreachable = true
+                changed.fire()
                 if (!mayRetry(e)) {
                     rows.commit()
                     throw ClosedException(e.code, e.text, e)
                 }
                 state.value = State(Phase.OFFLINE, e)
-                isUnreachable = true
-                changed.fire()
                 if (!skipsBackoff) woken.await(e.retryAfterMs + backoff(failures++))
                 skipsBackoff = false
             }

@@ -113,7 +113,8 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
         val key = "$name ${chat.idOf(to)}"
         val content = SendMessageBody(text = x["text"]?.jsonPrimitive?.content, thread = x.number("thread"))
         val seq = x.number("seq") ?: 0
-        suspend fun stored(outcome: Deferred<Sent>) = parleyJson.encodeToJsonElement(outcome.also { onQueued() }.await())
+        suspend fun stored(outcome: Deferred<Sent>) =
+            parleyJson.encodeToJsonElement(outcome.also { onQueued() }.await())
         when (name) {
             "send" -> return stored(chat.enqueue(to, content))
             "send_file" -> return stored(chat.enqueueFile(to, OutgoingFile(File(x.text("path"))), content = content))

@@ -60,6 +60,7 @@ class DevNodeTest {
     fun `only a wait accepts an unknown id`() {
         assertFails("came within 0 s \\(") { parley.waitForPush(room = "later", seconds = 0) }
         assertFails("unknown_user") { parley.pushes("adda") }
+        assertFails("no event has the type message.made") { parley.waitForEvent("message.made") }
         assertFails("has no webhook order") { parley.events(webhook = "order") }
     }
 

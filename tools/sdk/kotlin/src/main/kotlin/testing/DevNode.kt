@@ -13,6 +13,7 @@ import parley.chat.model.PutRoomBody
 import parley.chat.model.PutUserBody
 import parley.chat.model.ShortToken
 import parley.chat.model.WebhookEvent
+import parley.chat.model.WebhookEventSerializer
 import parley.chat.parleyJson
 import java.io.File
 import java.time.Instant
@@ -176,6 +177,7 @@ class DevNode private constructor(private val shared: Shared, private val tenant
         room: String?,
         webhook: String?,
     ): Map<String, WebhookEvent> {
+        require(type == null || type in WebhookEventSerializer.tags) { "no event has the type $type" }
         val id = webhook?.let { requireNotNull(webhooks[it]) { "the setup file has no webhook $it" }.id }
         val matches = matcher(user, room)
         return requests.filter { id == null || it.webhook == id }
