@@ -1,0 +1,16 @@
+#!/bin/sh
+# Runs Dart from conda-forge, which the first call installs below build-roots/ with micromamba.
+set -eu
+version=3.12.1
+sdk=$(realpath -m "$(dirname "$0")/../../../build-roots/dart-$version")
+if [ ! -e "$sdk/installed" ]; then
+  command -v micromamba >/dev/null || { echo "installing Dart needs micromamba" >&2 && exit 1; }
+  mkdir -p "$(dirname "$sdk")"
+  (
+    flock 9
+    [ -e "$sdk/installed" ] ||
+      micromamba create --quiet --yes --prefix "$sdk" --channel conda-forge dart-sdk=$version >&2
+    touch "$sdk/installed"
+  ) 9>"$sdk.lock"
+fi
+exec "$sdk/bin/dart" --suppress-analytics "$@"

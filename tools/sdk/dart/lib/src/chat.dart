@@ -1,0 +1,262 @@
+/// One device of a user, which logs in and reconnects in the background.
+///
+/// `to` is "@name" or the id of a conversation. Each stream of states begins with the present one, takes any number of
+/// listeners, and ends with the chat.
+final class Chat {
+  Chat._(this._session, this._rows, Store store) {
+    _sealed = SealedConversations(_session, _rows);
+    _inbox = Inbox(_session, _rows);
+    _uploads = Uploads(store.uploadFolder, _tasks);
+    _outbox = Outbox(_session, _rows, _sealed, _uploads, (entry, sent) {
+      _inbox.fill(sent);
+      if (_cache.isStarted) _cache.of(sent.conversation).receiveAnswered(entry, sent.seq);
+    });
+    _marks = ReadMarks(_session, _rows)..start();
+    _pushToken = PushToken(_session, _rows)..start();
+    if (_session.options.cacheSize > 0 && store is! NoStore) {
+      _cache = Cache(_session, _rows, _outbox, _session.options.cacheSize, preloads: true)..start();
+    } else {
+      // Such a chat pays for no cache until it shows something.
+      _rows.clear(RowKeys.cache);
+      _cache = Cache(_session, Rows(const NoStore(), {}, _tasks), _outbox, defaultCacheSize, preloads: false);
+    }
+    _session.listeners.add((frame) {
+      _frames.add(frame);
+      if (_session.isReset(frame)) ++_resets;
+    });
+    _tasks.onEnd((_) => _frames.close());
+    [_session.keepOnline, _inbox.acknowledge, _inbox.catchUp, _logout.keepRevoking].forEach(_tasks.spawn);
+  }
+
+  /// Reads the store and returns a chat, without waiting for the node.
+  ///
+  /// [login] is called when the store has no token, or the node refuses that token, and again after an exception.
+  static Future<Chat> connect(String url, String user, Store store, {required Login login, ChatOptions options = const ChatOptions()}) async {
+    final address = nodeAddress(url) ?? (throw ArgumentError.value(url, 'url', 'must be http://HOST or https://HOST'));
+    RangeError.checkNotNegative(options.cacheSize, 'cacheSize');
+    final tasks = Tasks();
+    Rows? rows;
+    try {
+      rows = Rows(store, await store.open(), tasks);
+      final name = user.replaceFirst(RegExp('^@'), '').toLowerCase();
+      final chat = Chat._(Session(address, name, options, rows, tasks, login), rows, store);
+      await chat._uploads.keepOnly(chat._outbox.copies);
+      return chat;
+    } catch (e) {
+      final error = e is StoreException ? e : StoreException('the store cannot be opened: $e');
+      tasks.end(error);
+      await rows?.close();
+      throw error;
+    }
+  }
+
+  final Session _session;
+  final Rows _rows;
+  late final SealedConversations _sealed;
+  late final Inbox _inbox;
+  late final Uploads _uploads;
+  late final Outbox _outbox;
+  late final ReadMarks _marks;
+  late final PushToken _pushToken;
+  late final Cache _cache;
+  late final _logout = Logout(_session, _rows);
+  final _frames = StreamController<ServerFrame>.broadcast();
+  final _typedAt = <String, int>{};
+  Future<void>? _closing;
+  var _resets = 0;
+  var _hasHandler = false;
+
+  Tasks get _tasks => _session.tasks;
+  String get user => _session.me.user;
+  ChatState get state => _session.state.value;
+  Stream<ChatState> get states => _session.state.stream;
+
+  /// Rises from 0 when the node was restored from a backup, or is another deployment. Messages, seqs and links to
+  /// files that the app has kept are void then.
+  late final Stream<int> resets = _follow(() => Shown(_session, [], () => _resets));
+
+  // -- showing -------------------------------------------------------------------------------------------------------
+
+  /// The user's list: pinned conversations first, and then the most recent. It begins with the cache.
+  late final Stream<List<ListRow>> conversations = _follow(() {
+    final list = (_cache..start()).list;
+    return Shown(_session, [], () => list.isKnown || _session.isUnreachable ? list.items(_marks.waiting) : null);
+  });
+
+  /// Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use.
+  Window window(String to, {int pageSize = 50, int? thread, int? at}) {
+    checkPositive('pageSize', pageSize);
+    checkPositive('thread', thread);
+    checkPositive('at', at);
+    return openWindow(_cache..start(), _sealed, _cache.watch(idOf(to), pageSize, thread, at));
+  }
+
+  /// Returns the user's permissions in a conversation, or without one the user's rights.
+  Stream<List<String>> can([String? to]) => _follow(() {
+    final permissions = Permissions(_session, _cache.rows, to == null ? null : idOf(to));
+    return Shown(_session, [permissions], () => permissions.can);
+  });
+
+  /// Returns the messages that others are writing.
+  Stream<List<GrowingText>> growing(String to) => _follow(() {
+    _cache.start();
+    final reader = GrowingReader(_session, idOf(to));
+    return Shown(_session, [reader], reader.items);
+  });
+
+  /// Returns the bytes of one of a message's `files`, part by part.
+  Stream<List<int>> download(ContentMessage message, {int index = 0}) async* {
+    checkPositive("the message's seq", message.seq);
+    final size = message.files[index].size;
+    final http = Http(_session);
+    try {
+      yield* http.download('conversations/${message.conversation}/messages/${message.seq}/file?index=$index', size);
+    } finally {
+      http.close();
+    }
+  }
+
+  // -- receiving -----------------------------------------------------------------------------------------------------
+
+  /// Every frame, such as signals and presence.
+  Stream<ServerFrame> get frames => _frames.stream;
+
+  /// Hands over all that this device has not written, once and in each conversation's order, to one handler at a time.
+  ///
+  /// A record is handled when [handle] has completed. After a crash or an exception the unfinished one comes again.
+  /// The result completes at [close] and [logout], and throws if [handle] does or the chat ends for another reason.
+  Future<void> onRecord(FutureOr<void> Function(Message) handle) async {
+    if (_hasHandler) throw StateError('the messages of this chat have a handler already');
+    _hasHandler = true;
+    try {
+      while (true) {
+        final record = await _tasks(_inbox.peek);
+        final handling = handle(_session.hasPassed(record.expiry) ? record.erased(expired: true) : record);
+        if (handling is Future<void>) await handling;
+        _inbox.handled(record);
+        await _rows.commit();
+      }
+    } on ClosedException catch (e) {
+      if (e != _tasks.error || state.phase != ChatPhase.closed) rethrow;
+    } finally {
+      _hasHandler = false;
+    }
+  }
+
+  /// Does the same with only the messages of other users.
+  Future<void> onMessage(FutureOr<void> Function(ContentMessage) handle) => onRecord((x) => x is ContentMessage && x.sender != user ? handle(x) : null);
+
+  // -- writing -------------------------------------------------------------------------------------------------------
+
+  /// The outbox, oldest first.
+  late final Stream<List<Unsent>> unsent = _follow(() => Shown(_session, [], () => _outbox.unsent));
+
+  /// Returns when the node has stored the text. A screen calls [enqueue] instead.
+  Future<Sent> send(String to, String text) async => (await enqueue(to, SendMessageBody(text: text))).done;
+
+  /// Returns when the store has the message, also while offline. So do the other calls that return a [Queued].
+  ///
+  /// After a [ClosedException] the store may have it all the same, and the next chat then sends it.
+  Future<Queued<Sent>> enqueue(String to, SendMessageBody content) => sendFile(to, [], content: content);
+
+  /// Copies the files into the outbox, and throws what that throws. The message's row in a window has the progress.
+  Future<Queued<Sent>> sendFile(String to, List<OutgoingFile> files, {SendMessageBody? content}) =>
+      _tasks(() => _outbox.add(idOf(to), 'send', {...?content?.json, 'to': to}, [...files]));
+
+  Future<Queued<Sent>> edit(String to, int seq, SendMessageBody content) => _revise(to, seq, 'edit', content.json);
+
+  Future<Queued<Sent>> recall(String to, int seq) => _revise(to, seq, 'recall', {});
+
+  Future<Queued<Sent>> react(String to, int seq, String reaction, {bool on = true}) => _revise(to, seq, on ? 'react' : 'unreact', {'reaction': reaction});
+
+  Future<Queued<void>> markRead(String to, int seq) => _tasks(() => _marks.add(idOf(to), RangeError.checkNotNegative(seq, 'seq')));
+
+  /// Takes an entry of [unsent] back, and ends it with `cancelled`. Returns false if its request has left.
+  Future<bool> cancel(int key) => _tasks(() => _outbox.cancel(key));
+
+  /// Removes an entry of [unsent] that the node has refused.
+  Future<void> discard(int key) => _tasks(() => _outbox.discard(key));
+
+  /// Returns the outbox's copies of an entry's files, for a preview or another attempt. They go with the entry.
+  List<File> filesOf(int key) => _outbox.filesOf(key);
+
+  /// Shows the other members that the user is typing. An app may call it at each key.
+  void typing(String to) {
+    _typedAt.removeWhere((_, time) => time + typingPause <= steadyTime());
+    if (_typedAt.containsKey(to)) return;
+    _typedAt[to] = steadyTime();
+    _session.online?.request('typing', {'conversation': to}).ignore();
+  }
+
+  /// Writes a message while others read along. It does not pass through the outbox.
+  ///
+  /// If [pieces] fails, the text so far is stored as interrupted, and this throws the same. If a reader stops the
+  /// message, this throws a [RefusedException] with `isStopped`.
+  Future<Sent> grow(String to, Stream<String> pieces, {int? replyTo, int? thread, bool stoppable = false}) =>
+      GrowingWriter(_session, _sealed, to, {'reply_to': replyTo, 'thread': thread}, stoppable).write(pieces);
+
+  /// Waits for a connection, and sends a request once.
+  Future<A> request<A extends Object>(Request<A> request) async =>
+      request.answerIn(await _tasks(() => _sealed.request(request.requestName, request.json))) ??
+      (throw const NetworkException('the answer is of another kind', code: 'malformed', isRetryable: false));
+
+  // -- the device ----------------------------------------------------------------------------------------------------
+
+  /// Returns the id of a conversation, which need not exist yet.
+  String idOf(String to) => conversationId(user, to);
+
+  Future<void> awaitOnline() => _tasks(_session.awaitOnline);
+
+  /// An app is away in the background. Coming back also tests the connection.
+  void setAway(bool away) => _session.setAway(away);
+
+  /// Connects without a pause, or tests the connection.
+  void networkChanged() => _session.wake();
+
+  /// Takes the token of APNs or FCM at any time, and keeps it registered. An empty `app` ends the notifications.
+  void setPushToken(SetPushRequest token) => _tasks.spawn(() => _pushToken.set(token));
+
+  /// The node's refusals of the push token.
+  late final Stream<RefusedException> pushRefusals = _follow(() => Shown(_session, [], () => _pushToken.refusal));
+
+  /// Returns where a push's data lead, or null if they are for another user or name no conversation.
+  Place? placeOf(Map<Object?, Object?> payload) => placeIn(payload, user);
+
+  /// Closes the chat and empties the store. If the node is away, the next chat on the store revokes the token.
+  Future<void> logout() async {
+    if (_closing != null) throw const ClosedException('closed', 'a closed chat cannot log out');
+    _session.isUnreachable = true;
+    _cache.drop();
+    _outbox.clear();
+    _tasks.end(const ClosedException('logged_out', 'the device has logged out'));
+    _logout.forget();
+    await (_closing = _save().then<void>((_) => _logout.revoke()).whenComplete(_rows.close));
+  }
+
+  /// Ends the chat, and returns when the store is written and released.
+  Future<void> close() => orNull(_closing ??= _close());
+
+  Future<void> _close() async {
+    await orNull(_tasks(_inbox.flush));
+    _tasks.end(const ClosedException('closed', 'the chat is closed'));
+    await _save().whenComplete(_rows.close);
+  }
+
+  Future<void> _save() async {
+    final copies = _outbox.copies;
+    await _rows.commit();
+    await _uploads.keepOnly(copies);
+  }
+
+  Future<Queued<Sent>> _revise(String to, int seq, String change, Json fields) => _tasks(() {
+    checkPositive('seq', seq);
+    return _outbox.add(idOf(to), 'revise', {...fields, 'conversation': to, 'target': seq, 'change': change}, []);
+  });
+
+  /// Has each value that is not null.
+  Stream<T> _follow<T extends Object>(Shown<T?> Function() open) => Stream.multi((listener) {
+    final shown = open();
+    listener.onCancel = shown.close;
+    listener.addStream(shown.stream.where((x) => x != null).cast()).whenComplete(listener.close);
+  });
+}

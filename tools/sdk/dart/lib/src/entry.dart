@@ -1,0 +1,98 @@
+/// A message or a revision that the node has not stored.
+final class Unsent extends Model {
+  const Unsent.fromJson(super.json);
+
+  int get key => json['key'] as int;
+  String get conversation => json['conversation'] as String;
+
+  /// The name of the request: `send` or `revise`.
+  String get request => json['request'] as String;
+  Json get fields => json['fields'] as Json;
+  String? get text => fields['text'] as String?;
+
+  /// The node has refused it while no call was waiting. It stays until `Chat.discard`.
+  ErrorInfo? get refusal => json['refusal'] == null ? null : ErrorInfo.fromJson(json['refusal'] as Json);
+}
+
+/// An entry that the store has. An app may ignore it.
+abstract interface class Queued<T> {
+  /// Completes when the node has the entry. Asking for it takes over a refusal, which then leaves the outbox.
+  Future<T> get done;
+}
+
+class Outcome<T> implements Queued<T> {
+  Outcome([this._onAwaited]) {
+    result.future.ignore();
+  }
+
+  final result = Completer<T>();
+  final void Function()? _onAwaited;
+  var isAwaited = false;
+
+  @override
+  Future<T> get done {
+    isAwaited = true;
+    _onAwaited?.call();
+    return result.future;
+  }
+}
+
+/// An entry of the outbox. A counter holds only for the device under whose id the entry has left.
+class Entry {
+  Entry(Json x)
+    : unsent = Unsent.fromJson(x['unsent'] as Json),
+      device = x['device'] as String? ?? '',
+      counter = x['counter'] as int? ?? 0,
+      tried = x['tried'] as int? ?? 0,
+      written = x['written'] as int,
+      copies = readList(x['copies'], (x) => x as String),
+      isFolded = x['isFolded'] == true,
+      sent = x['sent'] == null ? null : Sent.fromJson(x['sent'] as Json);
+
+  Unsent unsent;
+  String device;
+  int counter;
+  int tried;
+  final int written;
+
+  /// The names of the copies of its first attachments.
+  final List<String> copies;
+
+  /// The cache has its record, so windows no longer show the entry.
+  bool isFolded;
+  Sent? sent;
+
+  var isCopying = false;
+  var failures = 0;
+  Http? upload;
+  Connection? uploadedOn;
+  late double? progress = copies.isEmpty ? null : 0;
+  late final int key = unsent.key;
+  late final String conversation = unsent.conversation;
+
+  ClientId get clientId => ClientId.fromJson({'device': device, 'counter': '$counter'});
+  bool get isPlain => hasPlainContent(unsent.request, unsent.fields);
+  bool get isRefused => unsent.refusal != null;
+  String get row => RowKeys.outbox + '$key'.padLeft(16, '0');
+
+  List<FileInput> get attachments => SendMessageBody.fromJson(unsent.fields).attachments ?? [];
+
+  set attachments(List<FileInput> files) => change({'fields': {...unsent.fields, 'attachments': files}});
+
+  void change(Json changes) => unsent = Unsent.fromJson(patched(unsent.json, fieldsOf(changes)));
+
+  /// Returns the record that the node will probably make of the entry.
+  Message draft(Identity me) {
+    final content = SendMessageBody.fromJson(unsent.fields);
+    final files = [for (final x in [?content.file, ...attachments]) {'type': '', 'sha256': '', ...x.json}];
+    final isSingle = files.length == 1 && (content.text ?? '').isEmpty;
+    return Message.fromJson(patched(completed(content), {
+      'type': unsent.request == 'send' ? 'message' : 'revision',
+      'conversation': conversation, 'seq': sent?.seq ?? 0, 'ordinal': 0, 'time': sent?.time ?? written, 'expires': sent?.expires,
+      'sender': me.user, 'sender_id': me.id, if (sent != null) 'client_id': clientId.json,
+      'file': isSingle ? files.single : null, 'attachments': isSingle || files.isEmpty ? null : files,
+    }));
+  }
+
+  Json toJson() => {'unsent': unsent, 'device': device, 'counter': counter, 'tried': tried, 'written': written, 'copies': copies, 'isFolded': isFolded, 'sent': ?sent};
+}

@@ -1,0 +1,66 @@
+/// The cursors of the furthest other member, and a setting of the room.
+extension type Marks(Json json) {
+  int get delivered => json['delivered'] as int? ?? 0;
+  int get read => json['read'] as int? ?? 0;
+  bool get keepsThreadsApart => json['threadsApart'] == true;
+
+  ReceiptState? receiptOf(Message x, String user) {
+    if (x is! ContentMessage || x.sender != user || x.seq == 0) return null;
+    if (x.seq <= read) return ReceiptState.read;
+    return x.seq <= delivered ? ReceiptState.delivered : ReceiptState.sent;
+  }
+}
+
+/// Follows the receipts and the typing of a conversation's other members.
+class Members extends Live {
+  Members(super.session, this._rows, this._id);
+
+  final Rows _rows;
+  final String _id;
+  final _doubt = Doubt();
+  final _names = <String, String>{}; // By the users' ids.
+  final _typingUntil = <String, int>{};
+
+  Marks get marks => Marks(_rows.get(RowKeys.members + _id) ?? {});
+
+  @override
+  bool get isStale => _doubt.isRaised;
+
+  List<String> typing() {
+    _typingUntil.removeWhere((user, until) => until <= steadyTime() || user == session.me.id);
+    return [for (final user in _typingUntil.keys) ?_names[user]];
+  }
+
+  @override
+  void receive(ServerFrame frame) {
+    if (mayChangeMembers(frame, _id)) _doubt.raise();
+    if (frame.receipt case final x? when x.conversation == _id) _raise(x.userId, x.delivered, x.read);
+    if (frame.typing case final x? when x.conversation == _id) _typingUntil[x.userId] = steadyTime() + typingLasts;
+    if (frame.message ?? frame.live case final ContentMessage x when x.conversation == _id) {
+      _typingUntil.remove(x.senderId);
+      // Writing counts as reading.
+      if (x.apart != true && _names.containsKey(x.senderId)) _raise(x.senderId, x.seq, x.seq);
+    }
+  }
+
+  @override
+  Future<void> refresh() => _doubt.settle(() async {
+    final found = (await session.ask('members', {'room': _id, 'limit': maxMembersWithReceipts}))?.members;
+    _names.clear();
+    if (found != null && found.total <= maxMembersWithReceipts) {
+      for (final x in found.members) {
+        _names[x.userId] = x.name;
+        _raise(x.userId, x.delivered, x.read);
+      }
+    }
+    if (session.offers('additions') && (found == null || found.type != null)) {
+      _change({'threadsApart': (await session.ask('get_room', {'room': _id}))?.room?.threadsApart});
+    }
+  });
+
+  void _raise(String user, int delivered, int read) {
+    if (user != session.me.id) _change({'delivered': max(marks.delivered, delivered), 'read': max(marks.read, read)});
+  }
+
+  void _change(Json changes) => _rows.put(RowKeys.members + _id, patched(marks.json, changes));
+}

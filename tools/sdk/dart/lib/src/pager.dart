@@ -1,0 +1,100 @@
+/// Keeps the range of a window. It takes pages from the cache if it can, and otherwise from the node.
+class Pager extends Live {
+  Pager(super.session, this.conversation, this._pageSize, this.thread);
+
+  final CachedConversation conversation;
+  final int? thread;
+  late Timeline timeline;
+  final int _pageSize;
+  int? _anchor; // The window moves here once the cache has come so far.
+  var _wantsOlder = 0;
+  var _wantsNewer = 0;
+  var _doubted = 0; // The records up to here must be read again.
+  var _limit = 0; // It grows while pages have little to show.
+  var _wasAtEnd = true;
+
+  Timeline get _tail => conversation.tail;
+  bool get isAtEnd => timeline.head >= _tail.head;
+  bool get isLoading => _wantsOlder > 0 || _wantsNewer > 0 || conversation.isBehind && timeline.records.isEmpty;
+
+  @override
+  bool get isStale {
+    fill();
+    return conversation.isStale || _wantsOlder > 0 || _wantsNewer > 0 || _doubted > 0;
+  }
+
+  /// Moves to a message, or with null to the end.
+  void jump(int? seq) {
+    _anchor = (seq ?? 0) > _tail.head ? seq : null;
+    if (_anchor != null) conversation.check();
+    final at = min(seq ?? _tail.head, _tail.head);
+    timeline = Timeline(at + 1, at, thread);
+    _wantsNewer = min(_pageSize ~/ 2, _tail.head - at);
+    _wantsOlder = _pageSize - _wantsNewer;
+    _doubted = _limit = 0;
+  }
+
+  void older() {
+    _wantsOlder = _pageSize;
+    _anchor = null;
+    _limit = 0;
+  }
+
+  void newer() {
+    _wantsNewer = _pageSize;
+    _limit = 0;
+  }
+
+  void restart() => jump(_anchor);
+
+  /// The cache has jumped over records that nobody has read.
+  void skip() => _wasAtEnd ? restart() : doubt();
+
+  void doubt() => timeline.records.isEmpty && isAtEnd ? restart() : _doubted = timeline.head;
+
+  /// Takes what the cache has of the wanted pages.
+  void fill() {
+    if (_anchor case final seq? when seq <= _tail.head) jump(seq);
+    if (!conversation.isBehind) _anchor = null; // No message has that seq.
+    _take(_tail);
+    timeline.expire(session.hasPassed);
+  }
+
+  @override
+  void stop() {
+    conversation.unwatch(this);
+    super.stop();
+  }
+
+  @override
+  Future<void> refresh() async {
+    if (conversation.isStale) return conversation.refresh();
+    _limit = min(max(_pageSize, 2 * _limit), page);
+    if (_wantsOlder > 0) return _take(await _readBack(timeline.from - 1));
+    if (_wantsNewer > 0) return _take(await conversation.read(timeline.head + 1, _tail.head, _limit, thread: thread));
+    await _readAgain();
+  }
+
+  Future<Timeline?> _readBack(int to) => conversation.read(1, to, _limit, back: true, thread: thread);
+
+  void _take(Timeline? source) {
+    if (source == null) return;
+    final older = timeline.takeOlder(source, _wantsOlder);
+    _wantsOlder = timeline.isAtStart ? 0 : _wantsOlder - older;
+    _wantsNewer -= timeline.takeNewer(source, _wantsNewer);
+    if (isAtEnd) _wantsNewer = 0;
+    final capacity = max(maxWindowMessages, 2 * _pageSize);
+    older > 0 ? timeline.keepFirst(capacity) : timeline.keepLast(capacity);
+    _wasAtEnd = isAtEnd;
+  }
+
+  Future<void> _readAgain() async {
+    final before = timeline;
+    final found = thread == null && _tail.covers(_doubted) ? _tail : await _readBack(_doubted);
+    if (found == null || timeline != before) return;
+    final first = timeline.records.firstKey() ?? timeline.from;
+    if (found.from <= first) timeline.from = (found.records.lastKeyBefore(first) ?? found.from - 1) + 1;
+    timeline.renew(found);
+    _doubted = found.from <= first ? 0 : found.from - 1;
+  }
+}

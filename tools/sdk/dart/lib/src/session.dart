@@ -1,0 +1,268 @@
+/// The incarnation before the first restore, and that of an older node.
+const _original = '0000000000000000';
+
+int _wallTime() => DateTime.now().microsecondsSinceEpoch;
+
+/// Returns the HTTP form of a node's address without a last slash, or null if it is none.
+String? nodeAddress(String url) {
+  final plain = url.replaceFirst(RegExp('^ws'), 'http').replaceFirst(RegExp(r'/+$'), '');
+  return plain.startsWith(RegExp('https?://')) && Uri.tryParse(plain)?.host.isNotEmpty == true ? plain : null;
+}
+
+class Identity {
+  Identity(Json x)
+    : user = x['user'] as String,
+      word = x['word'] as String? ?? randomWord(),
+      token = x['token'] as String? ?? '',
+      isLent = x['isLent'] == true,
+      deployment = x['deployment'] as String? ?? '',
+      incarnation = x['incarnation'] as String? ?? _original,
+      devices = [...?(x['devices'] as List<Object?>?)?.cast()],
+      counter = x['counter'] as int? ?? 0,
+      since = x['since'] as int? ?? 0,
+      isBehind = x['isBehind'] == true;
+
+  final String user;
+  late final id = userIdOf(user);
+
+  /// Logins repeat it, so that they get the same device.
+  final String word;
+  String token;
+
+  /// The application has given the token, which may be a short one.
+  bool isLent;
+  String deployment;
+  String incarnation;
+
+  /// The ids that this device has had, the present one first.
+  List<String> devices;
+  int counter;
+
+  /// The time of the first login.
+  int since;
+
+  /// The device was logged out, and has not yet asked for what it missed.
+  bool isBehind;
+
+  String get key => '$user~$token';
+
+  Json toJson() => {'user': user, 'word': word, 'token': token, 'isLent': isLent, 'deployment': deployment, 'incarnation': incarnation, 'devices': devices, 'counter': counter, 'since': since, 'isBehind': isBehind};
+}
+
+/// Keeps a device logged in (docs/build/clients.md, "Coming back").
+class Session {
+  Session(this._url, String user, this.options, this._rows, this.tasks, this._login)
+    : me = Identity(_rows.get(RowKeys.identity) ?? {'user': user}), address = _url {
+    if (me.user != user) throw StoreException('the store belongs to ${me.user}, not to $user');
+    tasks.onEnd((error) {
+      online = null;
+      _connection?.drop();
+      final isWanted = error.code == 'closed' || error.code == 'logged_out';
+      state..value = (phase: isWanted ? ChatPhase.closed : ChatPhase.refused, error: error)..close();
+    });
+  }
+
+  final Identity me;
+  final ChatOptions options;
+  final Tasks tasks;
+  final state = Latest<ChatState>((phase: ChatPhase.connecting, error: null));
+  final listeners = <void Function(ServerFrame)>[];
+
+  /// Fires after each frame, and whenever else something that is shown or must be asked may have changed.
+  late final changed = Wakeup(tasks);
+  List<Json> Function() resume = () => [];
+  void Function() onLoggedOut = () {};
+  var features = <String>[];
+  Connection? online;
+  String address; // The node of the last attempt.
+  var isAway = false;
+
+  /// The last attempt to connect has failed, or its connection has ended.
+  var isUnreachable = false;
+
+  final String _url;
+  final Rows _rows;
+  final Login _login;
+  late final _loggedIn = Wakeup(tasks);
+  late final _woken = Wakeup(tasks);
+  Connection? _connection;
+  Credentials? _credentials; // Kept until a node has accepted them.
+  var _nodes = <String>[];
+  var _untried = <String>[];
+  var _failures = 0;
+  var _skipsBackoff = false;
+  var _expectsLateLogin = true;
+  var _steadyOffset = _wallTime() - steadyTime() * 1000;
+  var _wallOffset = 0;
+
+  /// Returns microseconds by the node's clock.
+  int now() => steadyTime() * 1000 + _steadyOffset;
+
+  /// Also asks the wall clock, because the steady one stops while the machine sleeps.
+  bool hasPassed(int? time) => time != null && time <= max(now(), _wallTime() + _wallOffset);
+
+  bool offers(String feature) => features.contains(feature);
+
+  void save() => _rows.put(RowKeys.identity, me);
+
+  /// Tells a listener whether this is the `welcome` of another deployment or incarnation.
+  bool isReset(ServerFrame frame) {
+    final welcome = frame.welcome;
+    if (welcome == null || me.deployment.isEmpty) return false;
+    return welcome.deployment != me.deployment || (welcome.incarnation ?? _original) != me.incarnation;
+  }
+
+  Future<Connection> awaitOnline() async {
+    while (online == null) await _loggedIn.next();
+    return online!;
+  }
+
+  /// Returns the key for HTTP. Only a new login shows whether a refused token has ended.
+  Future<String> key([String? refused]) async {
+    if (refused == me.key) {
+      online?.drop();
+      await _loggedIn.next();
+    }
+    await _loggedIn.until(() => me.token.isNotEmpty);
+    return me.key;
+  }
+
+  Future<ServerFrame> request(String name, Json fields) async => (await awaitOnline()).request(name, fields);
+
+  /// Returns null if the node refuses for good, as for a conversation that does not exist.
+  Future<ServerFrame?> ask(String name, Json fields) async {
+    try {
+      return await request(name, fields);
+    } on RefusedException catch (e) {
+      if (e.isRetryable) rethrow;
+      return null;
+    }
+  }
+
+  Future<HistoryPage?> history(String id, Json fields) async => (await ask('history', {...fields, 'conversation': id}))?.history;
+
+  void setAway(bool away) {
+    final isLaunch = !isAway && online == null && !isUnreachable;
+    isAway = away;
+    if (!away && !isLaunch) wake();
+    _tellPresence();
+  }
+
+  /// Ends a pause, or tests the connection.
+  void wake() {
+    _failures = 0;
+    _woken.fire();
+    _connection?.doubt();
+  }
+
+  Future<void> keepOnline() async {
+    while (true) {
+      state.value = (phase: ChatPhase.connecting, error: null);
+      save();
+      await _rows.commit();
+      try {
+        await _connect();
+      } on ParleyException catch (e) {
+        if (tasks.error != null || e is StoreException) rethrow;
+        isUnreachable = true;
+        changed.fire();
+        if (!_mayRetry(e)) {
+          await _rows.commit();
+          throw ClosedException(e.code, e.text);
+        }
+        state.value = (phase: ChatPhase.offline, error: e);
+        if (!_skipsBackoff) await _woken.next(e.retryAfterMs + backoff(_failures++));
+        _skipsBackoff = false;
+      }
+    }
+  }
+
+  Future<void> _connect() async {
+    if (me.token.isEmpty) _credentials ??= await tasks(_askForCredentials);
+    if (tasks.error case final error?) throw error;
+    if (_untried.isEmpty) _untried = [_url, ..._nodes];
+    address = _untried.removeAt(0);
+    final opened = _connection = Connection(options.createClient(), address, _receive);
+    tasks.spawn(() => orNull(_logIn(opened))); // `_receive` ends the connection at a refusal.
+    await opened.serve();
+  }
+
+  Future<Credentials> _askForCredentials() async {
+    try {
+      return await _login(me.word);
+    } catch (e) {
+      throw e is ParleyException ? e : NetworkException('login has thrown $e');
+    }
+  }
+
+  Future<void> _logIn(Connection to) async {
+    await to.request('hello', {'agent': 'parley-chat-dart', 'user': me.user, 'features': ['rich']});
+    final given = _credentials ?? Credentials.token(me.token);
+    await to.request('login', {'name': me.user, 'kind': options.kind, 'label': options.label, given.kind: given.secret,
+      if (given.kind == 'token') 'resume': resume() else 'device': me.word});
+    if (isAway) _tellPresence();
+  }
+
+  /// The next login repeats it, so it may fail.
+  void _tellPresence() => online?.request('set_presence', {'state': isAway ? 'away' : 'active'}).ignore();
+
+  void _receive(ServerFrame frame) {
+    if (frame.closing case final closing?) {
+      final elsewhere = closing.json.containsKey('elsewhere') ? closing.elsewhere : <String>[];
+      _learn(elsewhere);
+      _skipsBackoff = elsewhere.isNotEmpty && online != null;
+    }
+    if (refusalOf(frame) case final refusal? when frame.closing != null || online == null) throw refusal;
+    if (frame.session case final session? when online == null) _accept(session);
+    for (final listener in [...listeners]) listener(frame);
+    changed.fire();
+    if (frame.welcome case final welcome?) {
+      _learn(welcome.nodes);
+      features = welcome.features;
+      if (isReset(frame) && me.since != 0) me.isBehind = true;
+      me.deployment = welcome.deployment;
+      me.incarnation = welcome.incarnation ?? _original;
+    }
+  }
+
+  void _accept(SessionInfo session) {
+    _steadyOffset = session.time - steadyTime() * 1000;
+    _wallOffset = session.time - _wallTime();
+    if (_credentials case final given?) {
+      me.isLent = given.kind == 'token';
+      me.token = me.isLent ? given.secret : session.token ?? '';
+    }
+    me.devices = {session.device, ...me.devices}.take(16).toList();
+    me.isBehind |= me.since != 0 && (me.isLent || _credentials != null);
+    if (me.since == 0) me.since = session.time;
+    save();
+    _credentials = null;
+    _failures = 0;
+    online = _connection;
+    isUnreachable = false;
+    _loggedIn.fire();
+    state.value = (phase: ChatPhase.online, error: null);
+  }
+
+  void _learn(List<String> others) {
+    if (others.isNotEmpty) _nodes = others.map(nodeAddress).nonNulls.where((x) => x != _url).toList();
+    _untried = [..._nodes];
+  }
+
+  bool _mayRetry(ParleyException error) {
+    final (code, wasOnline, given, wasExpected) = (error.code, online != null, _credentials?.kind, _expectsLateLogin);
+    online = null;
+    if (given != 'password') _credentials = null; // A token may expire while the node is away.
+    _expectsLateLogin = code != 'replaced';
+    if (code == 'replaced') return wasExpected;
+    if (code case 'revoked' || 'wrong_credentials' || 'token_expired' when me.token.isNotEmpty) {
+      if (code != 'token_expired') onLoggedOut();
+      me.token = '';
+      save();
+      _skipsBackoff = true;
+      return code != 'revoked';
+    }
+    if (wasOnline) return code != 'displaced' && code != 'locked';
+    return error.isRetryable || code == 'token_expired' && given == 'token';
+  }
+}

@@ -1,0 +1,70 @@
+Window openWindow(Cache cache, SealedConversations sealed, Pager pager) => Window._(cache, sealed, pager);
+
+/// A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Windows").
+///
+/// The calls that page return when [state] has the page. Without a connection they return with what the cache has,
+/// and the rest follows later.
+final class Window {
+  Window._(this._cache, this._sealed, this._pager) {
+    _shown = Shown(_session, [_pager, _permissions, _members], _present);
+  }
+
+  final Cache _cache;
+  final SealedConversations _sealed;
+  final Pager _pager;
+  late final _permissions = Permissions(_session, _cache.rows, _conversation.id);
+  late final _members = Members(_session, _cache.rows, _conversation.id);
+  late final Shown<WindowState> _shown;
+
+  Session get _session => _cache.session;
+  CachedConversation get _conversation => _pager.conversation;
+
+  /// The present state. A new window has the cache's at once.
+  WindowState get state => _shown.value;
+
+  /// Begins with [state], and ends with the window or its chat.
+  Stream<WindowState> get states => _shown.stream;
+
+  Future<void> older() => _move(_pager.older);
+
+  Future<void> newer() => _move(_pager.newer);
+
+  /// Moves to a message, or without one to the end.
+  Future<void> jump([int? seq]) {
+    checkPositive('seq', seq);
+    return _move(() => _pager.jump(seq));
+  }
+
+  void close() => _shown.close();
+
+  Future<void> _move(void Function() how) async {
+    if (!_shown.isOpen) return;
+    how();
+    _session.changed.fire();
+    bool isDone() => !_shown.isOpen || !_shown.update().isLoading || _session.online == null;
+    await orNull(_session.tasks(() => _session.changed.until(isDone)));
+  }
+
+  WindowState _present() {
+    _pager.fill();
+    final (marks, typing, thread) = (_members.marks, _members.typing(), _pager.thread);
+    bool isAppended(Message x) => _pager.isAtEnd && (thread != null ? x.threadRoot == thread : !(x.mayBeApart && marks.keepsThreadsApart));
+    final stored = _pager.timeline.shown();
+    for (final x in _conversation.live.where((x) => isAppended(x) && !_session.hasPassed(x.expiry))) {
+      stored.insert(stored.lastIndexWhere((y) => y.time <= x.time) + 1, x);
+    }
+    final drafts = {for (final x in _conversation.pending()) x: x.draft(_session.me)};
+    final rows = rowsOf(stored, drafts, _conversation.keys, isAppended);
+    final pins = _conversation.pins.records.values;
+    final people = _cache.people.show({for (final x in rows.map((x) => x.message).followedBy(pins)) ...x.userNames, ...typing});
+    return WindowState(
+      rows: UnmodifiableListView([
+        for (final (:key, :message, :entry) in rows)
+          WindowRow(key, message, unsent: entry?.sent == null ? entry?.unsent : null, progress: entry?.progress,
+            name: people[message.sender]?.shownName, receipt: marks.receiptOf(message, _session.me.user)),
+      ]),
+      isAtStart: _pager.timeline.isAtStart, isAtEnd: _pager.isAtEnd, isLoading: _pager.isLoading,
+      pins: List.unmodifiable(pins), typing: List.unmodifiable(typing), people: people, can: _permissions.can, isSealed: _sealed.contains(_conversation.id),
+    );
+  }
+}
