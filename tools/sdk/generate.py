@@ -7,7 +7,7 @@ import json
 import sys
 from pathlib import Path
 
-from generator import kotlin, limit_files, python, released_order, swift
+from generator import dart, kotlin, limit_files, python, released_order, swift
 from generator.api import Api, DeviceApi, UnsupportedError
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -22,6 +22,8 @@ def outputs(api: Api, device: DeviceApi) -> dict[str, str]:
         "tools/sdk/kotlin/src/generated/kotlin/Routes.kt": kotlin.routes(api),
         "tools/sdk/python/src/parley_chat/_limits.py": limit_files.python(),
         "tools/sdk/kotlin/src/generated/kotlin/Limits.kt": limit_files.kotlin(),
+        "tools/sdk/dart/lib/src/generated/models.dart": dart.models(device),
+        "tools/sdk/dart/lib/src/generated/limits.dart": limit_files.dart(),
         "tools/sdk/swift/Sources/ParleyModels/Generated/Models.swift": swift.models(device),
         "tools/sdk/swift/Sources/ParleyModels/Generated/Requests.swift": swift.requests(device),
         "tools/sdk/swift/Sources/ParleyModels/Generated/Limits.swift": limit_files.swift(),

@@ -3,14 +3,14 @@
 set -eu
 version=3.12.1
 sdk=$(realpath -m "$(dirname "$0")/../../../build-roots/dart-$version")
-if [ ! -e "$sdk/installed" ]; then
+if [ ! -e "$sdk/version" ]; then
   command -v micromamba >/dev/null || { echo "installing Dart needs micromamba" >&2 && exit 1; }
   mkdir -p "$(dirname "$sdk")"
   (
     flock 9
-    [ -e "$sdk/installed" ] ||
+    [ -e "$sdk/version" ] ||
       micromamba create --quiet --yes --prefix "$sdk" --channel conda-forge dart-sdk=$version >&2
-    touch "$sdk/installed"
+    echo $version >"$sdk/version" # The analyzer reads this file, which the package lacks.
   ) 9>"$sdk.lock"
 fi
 exec "$sdk/bin/dart" --suppress-analytics "$@"

@@ -13,17 +13,31 @@ void write(Json line) => print(jsonEncode(line));
 Json describe(WindowState state) => {
   'messages': [
     for (final x in state.rows)
-      {...x.message.json, 'key': x.key, 'name': ?x.name, 'receipt': ?x.receipt?.name, 'refused': ?x.unsent?.refusal?.code,
-        if (x.message case ContentMessage(files: [final file, ...])) 'file': file.name},
+      {
+        ...x.message.json,
+        'key': x.key,
+        'name': ?x.name,
+        'receipt': ?x.receipt?.name,
+        'refused': ?x.unsent?.refusal?.code,
+        if (x.message case ContentMessage(files: [final file, ...])) 'file': file.name,
+      },
   ],
   'at_end': state.isAtEnd,
   'pins': [for (final x in state.pins.whereType<ContentMessage>()) x.text],
-  'typing': state.typing, 'can': ?state.can, 'sealed': state.isSealed,
+  'typing': state.typing,
+  'can': ?state.can,
+  'sealed': state.isSealed,
 };
 
 class Adapter {
   Adapter(this.chat) {
-    chat.states.where((x) => x.phase != ChatPhase.closed).listen((x) => write({'state': {'name': x.phase.name, 'code': ?x.error?.code}}));
+    chat.states
+        .where((x) => x.phase != ChatPhase.closed)
+        .listen(
+          (x) => write({
+            'state': {'name': x.phase.name, 'code': ?x.error?.code},
+          }),
+        );
     chat.onRecord(deliver).ignore(); // The state has the reason.
   }
 
@@ -44,39 +58,68 @@ class Adapter {
     return values.first;
   });
 
-  Window windowOf(String to, Json x) => windows[(chat.idOf(to), x['thread'])] ??=
-      chat.window(to, pageSize: 20, thread: x['thread'] as int?, at: x['at'] as int?)..states.listen((x) => write({'window': describe(x)}));
+  Window windowOf(String to, Json x) => windows[(chat.idOf(to), x['thread'])] ??= chat.window(
+    to,
+    pageSize: 20,
+    thread: x['thread'] as int?,
+    at: x['at'] as int?,
+  )..states.listen((x) => write({'window': describe(x)}));
 
-  Future<Iterable<Unsent>> refusedIn(String to) async => (await chat.unsent.first).where((x) => x.conversation == chat.idOf(to) && x.refusal != null);
+  Future<Iterable<Unsent>> refusedIn(String to) async =>
+      (await chat.unsent.first).where((x) => x.conversation == chat.idOf(to) && x.refusal != null);
 
   Future<Object?> carryOut(String name, Json x) async {
     final (to, seq) = (x['to'] as String? ?? '', x['seq'] as int? ?? 0);
     final content = SendMessageBody(text: x['text'] as String?, thread: x['thread'] as int?);
     final key = '$name ${chat.idOf(to)}';
     switch (name) {
-      case 'send': return chat.enqueue(to, content);
-      case 'send_file': return chat.sendFile(to, [OutgoingFile.of(File(x['path'] as String))], content: content);
-      case 'edit': return chat.edit(to, seq, content);
-      case 'react': return chat.react(to, seq, x['reaction'] as String);
-      case 'read': return chat.markRead(to, seq);
+      case 'send':
+        return chat.enqueue(to, content);
+      case 'send_file':
+        return chat.sendFile(to, [OutgoingFile.of(File(x['path'] as String))], content: content);
+      case 'edit':
+        return chat.edit(to, seq, content);
+      case 'react':
+        return chat.react(to, seq, x['reaction'] as String);
+      case 'read':
+        return chat.markRead(to, seq);
       case 'request':
         final frame = await chat.request(RawRequest(x['name'] as String, x['fields'] as Json? ?? {}));
         return ({...frame.json}..remove('id')).values.firstOrNull;
-      case 'refused': return {'messages': [for (final x in await refusedIn(to)) {'text': ?x.text, 'code': x.refusal?.code}]};
-      case 'discard': await Future.wait([for (final x in await refusedIn(to)) chat.discard(x.key)]);
-      case 'view': return present(key, () => chat.window(to).states.skipWhile((x) => x.isLoading).map(describe));
+      case 'refused':
+        return {
+          'messages': [
+            for (final x in await refusedIn(to)) {'text': ?x.text, 'code': x.refusal?.code},
+          ],
+        };
+      case 'discard':
+        await Future.wait([for (final x in await refusedIn(to)) chat.discard(x.key)]);
+      case 'view':
+        return present(key, () => chat.window(to).states.skipWhile((x) => x.isLoading).map(describe));
       case 'list':
         final rows = await present(key, () => chat.conversations) as List<ListRow>;
-        return {'conversations': [for (final x in rows) {...x.conversation.json, 'title': x.title}]};
-      case 'can': return {'can': await present(key, () => chat.can(x['to'] as String?))};
-      case 'growing': return {'texts': await present(key, () => chat.growing(to).map((all) => [for (final x in all) x.text]))};
-      case 'grow': return chat.grow(to, (pieces = StreamController()).stream);
-      case 'piece': x['text'] == null ? pieces.close().ignore() : pieces.add(x['text'] as String);
-      case 'background': chat.setAway(x['on'] == true);
+        return {
+          'conversations': [
+            for (final x in rows) {...x.conversation.json, 'title': x.title},
+          ],
+        };
+      case 'can':
+        return {'can': await present(key, () => chat.can(x['to'] as String?))};
+      case 'growing':
+        return {
+          'texts': await present(key, () => chat.growing(to).map((all) => [for (final x in all) x.text])),
+        };
+      case 'grow':
+        return chat.grow(to, (pieces = StreamController()).stream);
+      case 'piece':
+        x['text'] == null ? pieces.close().ignore() : pieces.add(x['text'] as String);
+      case 'background':
+        chat.setAway(x['on'] == true);
       case 'stall':
         stall?.complete();
         stall = x['on'] == true ? Completer() : null;
-      case 'window': return describe(windowOf(to, x).state);
+      case 'window':
+        return describe(windowOf(to, x).state);
       case 'move':
         await switch (x['where']) {
           'older' => windowOf(to, x).older(),
@@ -86,8 +129,10 @@ class Adapter {
       case 'cancel':
         final unsent = windowOf(to, x).state.rows.where((row) => row.key == x['key']).firstOrNull?.unsent;
         return {'cancelled': unsent != null && await chat.cancel(unsent.key)};
-      case 'network': chat.networkChanged();
-      case 'push_token': chat.setPushToken(SetPushRequest(app: x['app'] as String, token: x['token'] as String));
+      case 'network':
+        chat.networkChanged();
+      case 'push_token':
+        chat.setPushToken(SetPushRequest(app: x['app'] as String, token: x['token'] as String));
       case 'notification':
         final place = chat.placeOf(x['payload'] as Json);
         return {'conversation': ?place?.conversation, 'seq': ?place?.seq};
@@ -107,7 +152,10 @@ Future<void> answer(Object? id, Future<Object?>? command) async {
     write({'id': id, 'ok': result ?? <String, Object>{}});
   } on ParleyException catch (e) {
     if (e is ClosedException && result != null) return; // The next chat sends it.
-    write({'id': id, 'error': {'code': e.code, 'text': e.text}});
+    write({
+      'id': id,
+      'error': {'code': e.code, 'text': e.text},
+    });
   }
 }
 
@@ -118,15 +166,21 @@ Future<void> main() async {
     adapter = Adapter(await Chat.connect(x['url'] as String, x['user'] as String, store, login: (_) => jwt));
   }
 
-  write({'adapter': {'name': 'Dart', 'features': features.split(' ')}});
+  write({
+    'adapter': {'name': 'Dart', 'features': features.split(' ')},
+  });
   await for (final text in stdin.transform(utf8.decoder).transform(const LineSplitter())) {
     final line = jsonDecode(text) as Json;
     final id = line.remove('id');
     switch (line.keys.single) {
-      case 'open': await answer(id, open(line['open'] as Json));
-      case 'close': await answer(id, adapter?.chat.close().then((_) => null));
-      case 'logout': await answer(id, adapter?.chat.logout());
-      case final name: unawaited(answer(id, adapter!.carryOut(name, line[name] as Json)));
+      case 'open':
+        await answer(id, open(line['open'] as Json));
+      case 'close':
+        await answer(id, adapter?.chat.close().then((_) => null));
+      case 'logout':
+        await answer(id, adapter?.chat.logout());
+      case final name:
+        unawaited(answer(id, adapter!.carryOut(name, line[name] as Json)));
     }
   }
   await adapter?.chat.close();

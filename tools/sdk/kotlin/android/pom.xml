@@ -18,7 +18,7 @@
     <dependency>
       <groupId>org.robolectric</groupId>
       <artifactId>android-all</artifactId>
-      <version>8.0.0_r4-robolectric-r1</version>
+      <version>15-robolectric-13954326</version>
     </dependency>
     <dependency>
       <groupId>org.robolectric</groupId>

@@ -1,3 +1,15 @@
+import 'cached_conversation.dart';
+import 'conversation_list.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart' hide ConversationList;
+import 'live.dart';
+import 'outbox.dart';
+import 'pager.dart';
+import 'people.dart';
+import 'rows.dart';
+import 'stored_messages.dart';
+import 'tasks.dart';
+
 /// Keeps the list, the profiles and the ends of all conversations (docs/build/clients.md, "The cache").
 ///
 /// Unless it [preloads], it reads no history of conversations in which nothing happens.
@@ -6,6 +18,7 @@ class Cache extends Live {
     rows.load(RowKeys.extent, Extent.new).forEach(_add);
     rows.beforeCommit = _save;
     session.onLoggedOut = drop;
+    _outbox.onUnchanged = (x) => _all[x.conversation]?.receiveUnchanged(x);
   }
 
   final Rows rows;
@@ -22,7 +35,7 @@ class Cache extends Live {
   bool get _isCrowded => rows.cachedSize > _maxSize ~/ 5 * 4;
 
   /// Each window refreshes its own conversation.
-  Iterable<CachedConversation> get _waiting => _all.values.where((x) => x.isStale && x.pagers.isEmpty);
+  Iterable<CachedConversation> get _waiting => _all.values.where((x) => x.reader.isStale && x.pagers.isEmpty);
 
   @override
   bool get isStale => list.isCurrent && _waiting.isNotEmpty;
@@ -36,19 +49,24 @@ class Cache extends Live {
     list.start();
     super.start();
     people.start();
-    session.tasks..spawn(_keepSaving)..spawn(_keepExpiring);
+    session.tasks
+      ..spawn(_keepSaving)
+      ..spawn(_keepExpiring);
   }
 
   @override
   Future<void> refresh() async {
-    final x = _waiting.reduce((a, b) => (a.failedAt == b.failedAt ? a.extent.active > b.extent.active : a.failedAt < b.failedAt) ? a : b);
-    if (x.extent.isLeft || x.extent.head == 0 && x.extent.answered.isEmpty && _isCrowded) {
-      x.evict();
-      return session.tasks.delay(0); // Thousands of these in a row would hold up the app's frames.
+    int turnOf(CachedConversation x) => x.reader.failedAt > 0 ? x.reader.failedAt : -x.extent.active;
+    final x = _waiting.reduce((a, b) => turnOf(a) <= turnOf(b) ? a : b);
+    if (x.extent.isLeft) return x.evict();
+    bool isNew(CachedConversation y) => y.extent.head == 0 && y.extent.answered.isEmpty;
+    final rank = _all.values.where((y) => y.extent.active > x.extent.active).length;
+    if (isNew(x) && (_isCrowded || rank >= preloadedConversations)) {
+      return _waiting.where(isNew).forEach((y) => y.evict());
     }
-    x.failedAt = steadyTime();
-    await x.refresh();
-    x.failedAt = 0;
+    x.reader.failedAt = steadyTime();
+    await x.reader.refresh();
+    x.reader.failedAt = 0;
   }
 
   @override
@@ -80,9 +98,11 @@ class Cache extends Live {
     final x = preloads ? of(row.conversation) : _all[row.conversation];
     if (x == null) return;
     final hasMoved = x.extent.isLeft != (row.lastSeq > 0) || known != null && known.firstSeq != row.firstSeq;
-    x.extent..isLeft = row.lastSeq > 0..active = row.active;
+    x.extent
+      ..isLeft = row.lastSeq > 0
+      ..active = row.active;
     // An account may have been erased.
-    if (row.revised == true) people.doubt([...x.tail.records.values.map((x) => x.sender), ?known?.partner]);
+    if (row.revised == true) people.doubt(x.id, x.tail.records.values, [?known?.partner]);
     if (row.revised == true || hasMoved) x.invalidate();
     if (row.trimmed == true) x.trim(row.firstSeq);
     x.reach((row.next ?? 0) > 0 ? row.next! - 1 : row.head);
@@ -91,7 +111,11 @@ class Cache extends Live {
 
   void remove(String id) {
     if (_all[id] case final x?) {
-      _unsaved.remove(x..reset()..save());
+      _unsaved.remove(
+        x
+          ..reset()
+          ..save(),
+      );
       if (x.pagers.isEmpty) _all.remove(id);
     }
     for (final prefix in [RowKeys.extent, RowKeys.can, RowKeys.members]) rows.delete(prefix + id);
@@ -123,18 +147,22 @@ class Cache extends Live {
     }
   }
 
-  CachedConversation _add(String id, Extent extent) => _all[id] = CachedConversation(id, extent, session, rows, _outbox, (x) {
-    if (_all[id] == x) _unsaved.add(x); // An answer may come after the removal.
-    list.takeLast(id, x.tail);
-    session.changed.fire();
-  });
+  CachedConversation _add(String id, Extent extent) =>
+      _all[id] = CachedConversation(id, extent, session, rows, _outbox, (x) {
+        if (_all[id] == x) _unsaved.add(x); // An answer may come after the removal.
+        list.takeLast(id, x.tail);
+        session.changed.fire();
+      });
 
   void _save() {
     for (final x in _unsaved) x.save();
     if (rows.cachedSize > _maxSize) {
       final filled = _all.values.where((x) => x.pagers.isEmpty && x.extent.from <= x.extent.head).toList();
       filled.sort((a, b) => a.extent.active - b.extent.active);
-      for (final x in filled.takeWhile((_) => _isCrowded)) x..evict()..save();
+      for (final x in filled.takeWhile((_) => _isCrowded))
+        x
+          ..evict()
+          ..save();
     }
     _unsaved.clear();
   }

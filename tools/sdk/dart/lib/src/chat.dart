@@ -1,3 +1,36 @@
+import 'dart:async';
+import 'dart:io';
+
+import 'cache.dart';
+import 'chat_options.dart';
+import 'chat_state.dart';
+import 'conversation_list.dart';
+import 'entry.dart';
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'growing_reader.dart';
+import 'growing_writer.dart';
+import 'http.dart';
+import 'ids.dart';
+import 'inbox.dart';
+import 'live.dart';
+import 'login.dart';
+import 'logout.dart';
+import 'messages.dart';
+import 'model.dart';
+import 'outbox.dart';
+import 'permissions.dart';
+import 'push_token.dart';
+import 'read_marks.dart';
+import 'rows.dart';
+import 'sealed_conversations.dart';
+import 'session.dart';
+import 'store.dart';
+import 'tasks.dart';
+import 'uploads.dart';
+import 'window.dart';
+
 /// One device of a user, which logs in and reconnects in the background.
 ///
 /// `to` is "@name" or the id of a conversation. Each stream of states begins with the present one, takes any number of
@@ -31,7 +64,13 @@ final class Chat {
   /// Reads the store and returns a chat, without waiting for the node.
   ///
   /// [login] is called when the store has no token, or the node refuses that token, and again after an exception.
-  static Future<Chat> connect(String url, String user, Store store, {required Login login, ChatOptions options = const ChatOptions()}) async {
+  static Future<Chat> connect(
+    String url,
+    String user,
+    Store store, {
+    required Login login,
+    ChatOptions options = const ChatOptions(),
+  }) async {
     final address = nodeAddress(url) ?? (throw ArgumentError.value(url, 'url', 'must be http://HOST or https://HOST'));
     RangeError.checkNotNegative(options.cacheSize, 'cacheSize');
     final tasks = Tasks();
@@ -144,7 +183,8 @@ final class Chat {
   }
 
   /// Does the same with only the messages of other users.
-  Future<void> onMessage(FutureOr<void> Function(ContentMessage) handle) => onRecord((x) => x is ContentMessage && x.sender != user ? handle(x) : null);
+  Future<void> onMessage(FutureOr<void> Function(ContentMessage) handle) =>
+      onRecord((x) => x is ContentMessage && x.sender != user ? handle(x) : null);
 
   // -- writing -------------------------------------------------------------------------------------------------------
 
@@ -167,9 +207,11 @@ final class Chat {
 
   Future<Queued<Sent>> recall(String to, int seq) => _revise(to, seq, 'recall', {});
 
-  Future<Queued<Sent>> react(String to, int seq, String reaction, {bool on = true}) => _revise(to, seq, on ? 'react' : 'unreact', {'reaction': reaction});
+  Future<Queued<Sent>> react(String to, int seq, String reaction, {bool on = true}) =>
+      _revise(to, seq, on ? 'react' : 'unreact', {'reaction': reaction});
 
-  Future<Queued<void>> markRead(String to, int seq) => _tasks(() => _marks.add(idOf(to), RangeError.checkNotNegative(seq, 'seq')));
+  Future<Queued<void>> markRead(String to, int seq) =>
+      _tasks(() => _marks.add(idOf(to), RangeError.checkNotNegative(seq, 'seq')));
 
   /// Takes an entry of [unsent] back, and ends it with `cancelled`. Returns false if its request has left.
   Future<bool> cancel(int key) => _tasks(() => _outbox.cancel(key));

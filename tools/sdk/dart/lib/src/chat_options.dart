@@ -1,3 +1,7 @@
+import 'dart:io';
+
+import 'generated/limits.dart';
+
 final class ChatOptions {
   const ChatOptions({this.label, this.kind, this.cacheSize = defaultCacheSize, this.createClient = HttpClient.new});
 

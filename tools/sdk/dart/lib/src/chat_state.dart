@@ -1,3 +1,5 @@
+import 'exceptions.dart';
+
 /// [refused] and [closed] are final.
 enum ChatPhase { connecting, online, offline, refused, closed }
 

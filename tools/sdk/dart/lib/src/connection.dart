@@ -1,14 +1,33 @@
+import 'dart:async';
+import 'dart:collection';
+import 'dart:convert';
+import 'dart:io';
+import 'dart:math';
+
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'model.dart';
+import 'tasks.dart';
+
 const _broken = NetworkException('the connection broke');
 
 RefusedException? refusalOf(ServerFrame frame) {
   final json = frame.error?.json ?? frame.closing?.json;
   if (json == null) return null;
   final x = ErrorInfo.fromJson(json);
-  return RefusedException(x.code, x.text, isRetryable: x.retryable, retryAfterMs: x.retryAfterMs ?? 0, isStopped: x.stopped == true);
+  return RefusedException(
+    x.code,
+    x.text,
+    isRetryable: x.retryable,
+    retryAfterMs: x.retryAfterMs ?? 0,
+    isStopped: x.stopped == true,
+  );
 }
 
 int _depthOf(Object? value) => switch (value) {
-  Json(values: final Iterable<Object?> items) || final Iterable<Object?> items => 1 + items.map(_depthOf).fold<int>(0, max),
+  Json(values: final Iterable<Object?> items) ||
+  final Iterable<Object?> items => 1 + items.map(_depthOf).fold<int>(0, max),
   _ => 0,
 };
 
@@ -34,7 +53,12 @@ class Connection {
   /// Connects, and throws the error that has ended the connection.
   Future<Never> serve() {
     _probe(pingTimeout);
-    _read().catchError((Object e, StackTrace stack) => drop(e is Exception && e is! ParleyException ? NetworkException('the connection to $_url has failed: $e') : e, stack));
+    _read().catchError(
+      (Object e, StackTrace stack) => drop(
+        e is Exception && e is! ParleyException ? NetworkException('the connection to $_url has failed: $e') : e,
+        stack,
+      ),
+    );
     return _ended.future;
   }
 
@@ -47,7 +71,8 @@ class Connection {
     if (size > maxRequestBytes) {
       throw RefusedException('too_large', 'the request has $size bytes, and a node takes $maxRequestBytes');
     }
-    if (_depthOf(body) > maxFieldDepth) throw const RefusedException('malformed', 'the request has over $maxFieldDepth levels');
+    if (_depthOf(body) > maxFieldDepth)
+      throw const RefusedException('malformed', 'the request has over $maxFieldDepth levels');
     final answer = _answers[_lastId] = Completer();
     _queue.add((id: _lastId, text: text, cost: pagedRequests.contains(name) ? pageCredit : size + 256));
     _flush();

@@ -1,3 +1,15 @@
+import 'dart:math';
+
+import 'cache.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'messages.dart';
+import 'model.dart';
+import 'people.dart';
+import 'rows.dart';
+import 'timeline.dart';
+
 /// A row of the user's list, with the names that a screen shows.
 final class ListRow extends Value {
   const ListRow(this.conversation, this.people);
@@ -34,7 +46,8 @@ extension Counting on Conversation {
 
 /// The user's conversations. The node pushes no row for a new message, so they are counted here.
 class ConversationList extends Live {
-  ConversationList(super.session, this._stored, this._cache, this._writesToTimeline) : _rows = _stored.load(RowKeys.row, Conversation.fromJson);
+  ConversationList(super.session, this._stored, this._cache, this._writesToTimeline)
+    : _rows = _stored.load(RowKeys.row, Conversation.fromJson);
 
   final Rows _stored;
   final Cache _cache;
@@ -89,7 +102,8 @@ class ConversationList extends Live {
     }
     if (frame.conversation case final row?) {
       _update(row);
-      if (row.next != null && row.unread > 0) _doubt(row.conversation, 0); // An announcement may count too few mentions.
+      if (row.next != null && row.unread > 0)
+        _doubt(row.conversation, 0); // An announcement may count too few mentions.
     }
     if (frame.message case final message?) _count(message);
     if (frame.sent case final sent? when sent.seq > 0) _countOwn(sent);
@@ -110,7 +124,8 @@ class ConversationList extends Live {
 
   ListRow _named(Conversation row, int? mark) => ListRow(
     mark == null ? row : _readUpTo(row, mark)._copy({'unread_from': null}),
-    _cache.people.show([...?row.last?.userNames, ?row.partner]));
+    _cache.people.show(row.conversation, [?row.last], [?row.partner]),
+  );
 
   /// Reads all pages if the node cannot tell the changes.
   Future<void> _readChanges() async {

@@ -1,3 +1,13 @@
+import 'dart:async';
+
+import 'connection.dart';
+import 'generated/models.dart';
+import 'http.dart';
+import 'model.dart';
+import 'rows.dart';
+import 'sealed_conversations.dart';
+import 'session.dart';
+
 /// A message or a revision that the node has not stored.
 final class Unsent extends Model {
   const Unsent.fromJson(super.json);
@@ -77,22 +87,45 @@ class Entry {
 
   List<FileInput> get attachments => SendMessageBody.fromJson(unsent.fields).attachments ?? [];
 
-  set attachments(List<FileInput> files) => change({'fields': {...unsent.fields, 'attachments': files}});
+  set attachments(List<FileInput> files) => change({
+    'fields': {...unsent.fields, 'attachments': files},
+  });
 
   void change(Json changes) => unsent = Unsent.fromJson(patched(unsent.json, fieldsOf(changes)));
 
   /// Returns the record that the node will probably make of the entry.
   Message draft(Identity me) {
     final content = SendMessageBody.fromJson(unsent.fields);
-    final files = [for (final x in [?content.file, ...attachments]) {'type': '', 'sha256': '', ...x.json}];
+    final files = [
+      for (final x in [?content.file, ...attachments]) {'type': '', 'sha256': '', ...x.json}..remove('thumbnail'),
+    ];
     final isSingle = files.length == 1 && (content.text ?? '').isEmpty;
-    return Message.fromJson(patched(completed(content), {
-      'type': unsent.request == 'send' ? 'message' : 'revision',
-      'conversation': conversation, 'seq': sent?.seq ?? 0, 'ordinal': 0, 'time': sent?.time ?? written, 'expires': sent?.expires,
-      'sender': me.user, 'sender_id': me.id, if (sent != null) 'client_id': clientId.json,
-      'file': isSingle ? files.single : null, 'attachments': isSingle || files.isEmpty ? null : files,
-    }));
+    return Message.fromJson(
+      patched(content.json, {
+        if (content.location case final x?) 'location': {'label': '', ...x.json},
+        'type': unsent.request == 'send' ? 'message' : 'revision',
+        'conversation': conversation,
+        'seq': sent?.seq ?? 0,
+        'ordinal': 0,
+        'time': sent?.time ?? written,
+        'expires': sent?.expires,
+        'sender': me.user,
+        'sender_id': me.id,
+        if (sent != null) 'client_id': clientId.json,
+        'file': isSingle ? files.single : null,
+        'attachments': isSingle || files.isEmpty ? null : files,
+      }),
+    );
   }
 
-  Json toJson() => {'unsent': unsent, 'device': device, 'counter': counter, 'tried': tried, 'written': written, 'copies': copies, 'isFolded': isFolded, 'sent': ?sent};
+  Json toJson() => {
+    'unsent': unsent,
+    'device': device,
+    'counter': counter,
+    'tried': tried,
+    'written': written,
+    'copies': copies,
+    'isFolded': isFolded,
+    'sent': ?sent,
+  };
 }

@@ -23,7 +23,8 @@ final class RefusedException extends ParleyException {
 
 /// No usable answer came. The request may or may not have been carried out.
 final class NetworkException extends ParleyException {
-  const NetworkException(String text, {String code = 'retry', super.isRetryable = true, super.retryAfterMs}) : super(code, text);
+  const NetworkException(String text, {String code = 'retry', super.isRetryable = true, super.retryAfterMs})
+    : super(code, text);
 }
 
 /// The chat has ended, for the reason in [code]. The next chat on its store sends the outbox.

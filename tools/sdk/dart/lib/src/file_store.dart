@@ -1,3 +1,14 @@
+import 'dart:convert';
+import 'dart:io';
+import 'dart:isolate';
+import 'dart:math';
+
+import 'generated/limits.dart';
+import 'hashes.dart';
+import 'ids.dart';
+import 'model.dart';
+import 'store.dart';
+
 /// Closing a second file would drop this process's lock, so the folders of this isolate are known first.
 final _claimed = <String>{};
 
@@ -95,7 +106,8 @@ Future<Map<String, String>> _compactInIsolate(File journal) => Isolate.run(() {
     final lines = utf8.decode(journal.readAsBytesSync(), allowMalformed: true).split('\n');
     for (final (index, line) in lines.take(max(1, lines.length - 1)).indexed) {
       final text = line.substring(line.indexOf(' ') + 1);
-      if (!line.startsWith('${checksumOf(text)} ')) throw FileSystemException('line ${index + 1} is damaged', journal.path);
+      if (!line.startsWith('${checksumOf(text)} '))
+        throw FileSystemException('line ${index + 1} is damaged', journal.path);
       (jsonDecode(text) as Json).forEach((key, value) => value is String ? rows[key] = value : rows.remove(key));
     }
     if (lines case [_, '']) return rows;

@@ -1,3 +1,10 @@
+import 'dart:convert';
+
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'tasks.dart';
+
 /// A message that is being written. `senderId` and `counter` name it in a `StopGrowingRequest`.
 typedef GrowingText = ({String sender, String senderId, String counter, String text, bool isStoppable});
 
@@ -53,7 +60,9 @@ class GrowingReader extends Live {
 
   @override
   Future<void> refresh() async {
-    final x = _texts.values.firstWhere((x) => x.isMissing)..isMissing = false..askAt = steadyTime() + growingAskAgainAfter;
+    final x = _texts.values.firstWhere((x) => x.isMissing)
+      ..isMissing = false
+      ..askAt = steadyTime() + growingAskAgainAfter;
     await session.ask('growing', {'conversation': _id, 'sender_id': x.first.senderId, 'counter': x.first.counter});
   }
 }

@@ -1,3 +1,14 @@
+import 'dart:convert';
+
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'ids.dart';
+import 'model.dart';
+import 'sealed_conversations.dart';
+import 'session.dart';
+import 'tasks.dart';
+
 /// Writes one message in pieces (docs/build/clients.md, "Growing messages"). Its place has its reply and thread.
 class GrowingWriter {
   GrowingWriter(this._session, this._sealed, this._to, this._place, this._isStoppable);

@@ -1,3 +1,6 @@
+import 'dart:math';
+import 'dart:typed_data';
+
 // Dart's own libraries have no hash functions.
 
 String hexOf(Iterable<int> bytes) => bytes.map((x) => x.toRadixString(16).padLeft(2, '0')).join();
@@ -9,7 +12,8 @@ const _iv = [
 ];
 
 /// The order of a block's words in each of ten rounds, in hexadecimal digits.
-const _sigma = '0123456789abcdefea489fd61c02b753b8c052fdae3671947931dcbe265a40f8905724afe1bc683d'
+const _sigma =
+    '0123456789abcdefea489fd61c02b753b8c052fdae3671947931dcbe265a40f8905724afe1bc683d'
     '2c6a0b834d75fe19c51fed4a0763928bdb7ec13950f4862a6fe9b308c2d714a5a2847615fb9e3cd0';
 
 /// Returns 16 bytes of BLAKE2b (RFC 7693). [bytes] must not be empty.
@@ -46,7 +50,11 @@ Future<String> sha256Of(Stream<List<int>> source) async {
   var rest = Uint8List(0);
   var size = 0;
   void add(List<int> bytes) {
-    final all = (BytesBuilder()..add(rest)..add(bytes)).takeBytes();
+    final all =
+        (BytesBuilder()
+              ..add(rest)
+              ..add(bytes))
+            .takeBytes();
     _compress(state, ByteData.sublistView(all));
     rest = all.sublist(all.length ~/ 64 * 64);
     size += bytes.length;

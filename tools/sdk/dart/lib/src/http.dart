@@ -1,3 +1,14 @@
+import 'dart:convert';
+import 'dart:io';
+import 'dart:math';
+import 'dart:typed_data';
+
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'model.dart';
+import 'session.dart';
+import 'tasks.dart';
+
 const _patience = Duration(milliseconds: httpTimeout);
 
 /// The HTTP calls of one upload, download or logout. [close] ends the one that is running.
@@ -74,6 +85,10 @@ ParleyException _errorOf(HttpClientResponse response, List<int> bytes) {
   if (parseAnswer(bytes) case final Json x && {'code': final String code, 'title': final String title}) {
     return RefusedException(code, title, isRetryable: x['retryable'] == true, retryAfterMs: pause);
   }
-  return NetworkException('a proxy answers with HTTP ${response.statusCode}', code: 'bad_status',
-    isRetryable: const {429, 502, 503, 504}.contains(response.statusCode), retryAfterMs: pause);
+  return NetworkException(
+    'a proxy answers with HTTP ${response.statusCode}',
+    code: 'bad_status',
+    isRetryable: const {429, 502, 503, 504}.contains(response.statusCode),
+    retryAfterMs: pause,
+  );
 }

@@ -1,3 +1,8 @@
+import 'dart:convert';
+import 'dart:math';
+
+import 'hashes.dart';
+
 List<int> _hashOfUser(String name) => blake2b(utf8.encode('user:${name.toLowerCase()}'));
 
 String userIdOf(String name) => hexOf(_hashOfUser(name));

@@ -1,6 +1,21 @@
+import 'dart:collection';
+import 'dart:math';
+
+import 'connection.dart';
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'model.dart';
+import 'rows.dart';
+import 'session.dart';
+import 'tasks.dart';
+
 class _Position {
   _Position([Json x = const {}])
-    : handled = x['handled'] as int? ?? 0, head = x['head'] as int? ?? 0, start = x['start'] as int? ?? 0, latest = x['latest'] as int? ?? 0;
+    : handled = x['handled'] as int? ?? 0,
+      head = x['head'] as int? ?? 0,
+      start = x['start'] as int? ?? 0,
+      latest = x['latest'] as int? ?? 0;
 
   int handled;
   int head;
@@ -34,7 +49,10 @@ class Inbox {
   Inbox(this._session, this._rows) : _positions = _rows.load(RowKeys.cursor, _Position.new) {
     _due.addEntries(_positions.entries.where((x) => x.value.head > x.value.handled));
     _session.listeners.add(_receive);
-    _session.resume = () => [for (final x in _positions.entries) if (x.value.handled > 0) _cursorOf(x.key, x.value.head)].reversed.take(maxCursors).toList();
+    _session.resume = () => [
+      for (final x in _positions.entries)
+        if (x.value.handled > 0) _cursorOf(x.key, x.value.head),
+    ].reversed.take(maxCursors).toList();
   }
 
   final Session _session;
@@ -158,7 +176,9 @@ class Inbox {
   /// Forgets all seqs. Each conversation goes on behind the time of its last message.
   void _reset() {
     _buffered = 0;
-    _positions..updateAll((_, x) => _Position()..latest = x.latest)..forEach(_save);
+    _positions
+      ..updateAll((_, x) => _Position()..latest = x.latest)
+      ..forEach(_save);
   }
 
   _Position _touch(String id) => _positions[id] = _positions.remove(id) ?? _Position();
@@ -219,8 +239,12 @@ class Inbox {
     final isBeforeStart = x.handled == 0 && x.start != 1;
     var end = x.gapEnd(isBeforeStart && x.start > 0 ? min(x.head, x.start - 1) : x.head);
     try {
-      final found = await _session.history(id, {'from': x.handled + 1, 'to': end, 'limit': _buffered < maxBuffered ? page : smallPage,
-        if (isBeforeStart) 'since': max(_session.me.since, x.latest + 1)});
+      final found = await _session.history(id, {
+        'from': x.handled + 1,
+        'to': end,
+        'limit': _buffered < maxBuffered ? page : smallPage,
+        if (isBeforeStart) 'since': max(_session.me.since, x.latest + 1),
+      });
       if (found != null && _positions[id] == x) {
         for (final message in found.messages) _keep(x, message.seq, message);
         end = found.more && found.messages.isNotEmpty ? found.messages.last.seq : min(end, found.head);

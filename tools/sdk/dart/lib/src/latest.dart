@@ -1,3 +1,5 @@
+import 'model.dart';
+
 /// A value whose stream begins with the present one. A paused listener gets only the last change.
 class Latest<T> {
   Latest(this._value);

@@ -1,3 +1,9 @@
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'latest.dart';
+import 'session.dart';
+import 'tasks.dart';
+
 /// A part that follows the node: it takes in frames, and asks for what they do not tell.
 abstract class Live {
   Live(this.session);
@@ -61,7 +67,11 @@ class Doubt {
 /// Computes a value for a screen after each change, and keeps its parts running until it or the chat ends.
 class Shown<T> extends Latest<T> {
   Shown(this._session, this._parts, this._present) : super(_begin(_parts, _present)) {
-    _forget = _session.tasks.onEnd((_) => this..update()..close());
+    _forget = _session.tasks.onEnd(
+      (_) => this
+        ..update()
+        ..close(),
+    );
     _session.tasks.spawn(_follow);
   }
 

@@ -1,3 +1,5 @@
+import 'dart:async';
+
 /// A proof of who the user is.
 final class Credentials {
   const Credentials.password(this.secret) : kind = 'password';

@@ -1,3 +1,12 @@
+import 'dart:async';
+
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'http.dart';
+import 'rows.dart';
+import 'session.dart';
+import 'tasks.dart';
+
 /// Revokes the tokens of devices that have logged out, also after a restart.
 class Logout {
   Logout(this._session, this._rows);
@@ -19,7 +28,7 @@ class Logout {
       final http = Http(_session);
       final timer = Timer(const Duration(milliseconds: logoutTimeout), http.close);
       try {
-        await http.send(key, 'DELETE', 'LOGOUTPATH');
+        await http.send(key, 'DELETE', 'sessions/current');
       } on ParleyException catch (e) {
         if (e.isRetryable || e is NetworkException) return false;
       } finally {

@@ -1,3 +1,14 @@
+import 'dart:math';
+
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'model.dart';
+import 'permissions.dart';
+import 'rows.dart';
+import 'tasks.dart';
+import 'window_state.dart';
+
 /// The cursors of the furthest other member, and a setting of the room.
 extension type Marks(Json json) {
   int get delivered => json['delivered'] as int? ?? 0;
@@ -54,7 +65,9 @@ class Members extends Live {
       }
     }
     if (session.offers('additions') && (found == null || found.type != null)) {
-      _change({'threadsApart': (await session.ask('get_room', {'room': _id}))?.room?.threadsApart});
+      _change({
+        'threadsApart': (await session.ask('get_room', {'room': _id}))?.room?.threadsApart,
+      });
     }
   });
 

@@ -1,3 +1,8 @@
+import 'dart:convert' show utf8;
+
+import 'generated/models.dart';
+import 'model.dart';
+
 extension MessageContent on ContentMessage {
   /// The attachments, or the single file.
   List<FileInfo> get files => attachments ?? [?file];
@@ -46,8 +51,12 @@ extension Folding on Message {
 
   Message copy(Json changes) => Message.fromJson(patched(json, changes));
 
-  Message erased({String why = TombstoneWhy.recalled, bool? expired}) => TombstoneMessage.fromJson(
-    {for (final key in _keptByTombstones) key: ?json[key], 'type': 'tombstone', 'why': why, 'expired': ?expired});
+  Message erased({String why = TombstoneWhy.recalled, bool? expired}) => TombstoneMessage.fromJson({
+    for (final key in _keptByTombstones) key: ?json[key],
+    'type': 'tombstone',
+    'why': why,
+    'expired': ?expired,
+  });
 
   /// Returns the message after a revision. Applying a revision again changes nothing.
   Message revised(RevisionMessage x) {
@@ -71,9 +80,12 @@ extension Folding on Message {
   Message tallied(EventMessage event, String user) {
     final (old, next) = (this, event.tally);
     if (old is! ContentMessage || next == null || next.seq <= (old.tally?.seq ?? 0)) return this;
-    return copy({'tally': patched(next.json, {if (event.sender != user) 'chosen': old.tally?.chosen})});
+    return copy({
+      'tally': patched(next.json, {if (event.sender != user) 'chosen': old.tally?.chosen}),
+    });
   }
 
   /// Returns the root of a thread after a reply, which history may have counted already.
-  Message withReply(int reply) => reply > (json['last_reply'] as int? ?? 0) ? copy({'replies': replyCount + 1, 'last_reply': reply}) : this;
+  Message withReply(int reply) =>
+      reply > (json['last_reply'] as int? ?? 0) ? copy({'replies': replyCount + 1, 'last_reply': reply}) : this;
 }

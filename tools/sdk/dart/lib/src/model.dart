@@ -1,3 +1,5 @@
+import 'generated/models.dart';
+
 typedef Json = Map<String, Object?>;
 
 /// An immutable object that equals another with the same [parts].
@@ -62,11 +64,15 @@ Json fieldsOf(Json fields) => {for (final x in fields.entries) x.key: ?_jsonOf(x
 /// Returns [json] with [changes], which must be plain JSON. Null removes a field.
 Json patched(Json json, Json changes) => {...json, ...changes}..removeWhere((_, x) => x == null);
 
-bool isSame(Object? a, Object? b) => identical(a, b) || switch ((a, b)) {
-  (final List<Object?> a, final List<Object?> b) => a.length == b.length && a.indexed.every((x) => isSame(x.$2, b[x.$1])),
-  (final Json a, final Json b) => a.length == b.length && a.keys.every((k) => b.containsKey(k) && isSame(a[k], b[k])),
-  _ => a == b,
-};
+bool isSame(Object? a, Object? b) =>
+    identical(a, b) ||
+    switch ((a, b)) {
+      (final List<Object?> a, final List<Object?> b) =>
+        a.length == b.length && a.indexed.every((x) => isSame(x.$2, b[x.$1])),
+      (final Json a, final Json b) =>
+        a.length == b.length && a.keys.every((k) => b.containsKey(k) && isSame(a[k], b[k])),
+      _ => a == b,
+    };
 
 int _hashOf(Object? value) => switch (value) {
   List<Object?>() => Object.hashAll(value.map(_hashOf)),

@@ -1,3 +1,20 @@
+import 'dart:io';
+import 'dart:math';
+
+import 'connection.dart';
+import 'entry.dart';
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'http.dart';
+import 'ids.dart';
+import 'model.dart';
+import 'rows.dart';
+import 'sealed_conversations.dart';
+import 'session.dart';
+import 'tasks.dart';
+import 'uploads.dart';
+
 bool _isTransient(ParleyException e) => e.isRetryable && !(e.code == 'too_fast' && e.retryAfterMs > longestWait);
 
 /// Sends each entry until it is stored or refused for good (docs/build/clients.md, "Sending").
@@ -17,6 +34,7 @@ class Outbox {
     });
   }
 
+  void Function(Entry) onUnchanged = (_) {};
   final Session _session;
   final Rows _rows;
   final SealedConversations _sealed;
@@ -35,11 +53,14 @@ class Outbox {
 
   Iterable<Entry> entriesOf(String id) => _entries.values.where((x) => x.conversation == id);
 
-  List<File> filesOf(int key) => [if (_entries[key] case Entry(isCopying: false, :final copies)) ...copies.map(_uploads.fileOf)];
+  List<File> filesOf(int key) => [
+    if (_entries[key] case Entry(isCopying: false, :final copies)) ...copies.map(_uploads.fileOf),
+  ];
 
   /// The entry takes its place at once, and is durable when this returns.
   Future<Queued<Sent>> add(String id, String request, Json fields, List<OutgoingFile> files) async {
-    if (_entries.length >= maxOutbox) throw const RefusedException('outbox_full', '$maxOutbox messages are waiting', isRetryable: true);
+    if (_entries.length >= maxOutbox)
+      throw const RefusedException('outbox_full', '$maxOutbox messages are waiting', isRetryable: true);
     final key = _lastKey = max(_lastKey + 1, _session.now()); // The cache may have keys of an earlier chat.
     final entry = _entries[key] = Entry({
       'unsent': {'key': key, 'conversation': id, 'request': request, 'fields': fieldsOf(fields)},
@@ -152,7 +173,9 @@ class Outbox {
     } finally {
       if (!isWanted()) await _uploads.delete(entry.copies);
     }
-    entry..attachments = all..isCopying = false;
+    entry
+      ..attachments = all
+      ..isCopying = false;
     _session.changed.fire();
   }
 
@@ -169,7 +192,9 @@ class Outbox {
         });
         done += file.size;
       }
-      entry..progress = 1..uploadedOn = connection;
+      entry
+        ..progress = 1
+        ..uploadedOn = connection;
     } on ParleyException catch (e) {
       if (_isTransient(e)) {
         if (!http.isClosed) await _tasks.delay(e.retryAfterMs + backoff(entry.failures++));
@@ -205,8 +230,12 @@ class Outbox {
     try {
       if (entry.device.isEmpty) throw sealedOnly;
       final fields = {...entry.unsent.fields, 'counter': entry.counter, 'previous': previous};
-      final sent = entry.sent = entry.device != device || _isBarred(entry) ? await _find(entry, device)
-        : (await _sealed.guard(entry.isPlain ? id : null, () => connection.request(entry.unsent.request, fields))).sent;
+      final sent = entry.sent = entry.device != device || _isBarred(entry)
+          ? await _find(entry, device)
+          : (await _sealed.guard(
+              entry.isPlain ? id : null,
+              () => connection.request(entry.unsent.request, fields),
+            )).sent;
       if (sent != null) {
         _onStored(entry, sent);
         _remove(entry);
@@ -234,12 +263,15 @@ class Outbox {
       if (!found.more) break;
       fields['from'] = found.messages.last.seq + 1;
     }
-    entry..device = ''..isFolded = false;
+    entry
+      ..device = ''
+      ..isFolded = false;
     return null;
   }
 
   void _refuse(Entry entry, ParleyException error) {
     final outcome = _outcomes.remove(entry.key)?..result.completeError(error);
+    if (error.code == ErrorCode.unchanged) onUnchanged(entry);
     if (outcome?.isAwaited == true) return _remove(entry);
     entry.change({'refusal': ErrorInfo(code: error.code, text: error.text, retryable: error.isRetryable)});
     _save(entry..isFolded = false);

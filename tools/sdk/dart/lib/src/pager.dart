@@ -1,3 +1,11 @@
+import 'dart:math';
+
+import 'cached_conversation.dart';
+import 'generated/limits.dart';
+import 'history_reader.dart';
+import 'live.dart';
+import 'timeline.dart';
+
 /// Keeps the range of a window. It takes pages from the cache if it can, and otherwise from the node.
 class Pager extends Live {
   Pager(super.session, this.conversation, this._pageSize, this.thread);
@@ -14,19 +22,20 @@ class Pager extends Live {
   var _wasAtEnd = true;
 
   Timeline get _tail => conversation.tail;
+  HistoryReader get _reader => conversation.reader;
   bool get isAtEnd => timeline.head >= _tail.head;
-  bool get isLoading => _wantsOlder > 0 || _wantsNewer > 0 || conversation.isBehind && timeline.records.isEmpty;
+  bool get isLoading => _wantsOlder > 0 || _wantsNewer > 0 || _reader.isBehind && timeline.records.isEmpty;
 
   @override
   bool get isStale {
     fill();
-    return conversation.isStale || _wantsOlder > 0 || _wantsNewer > 0 || _doubted > 0;
+    return _reader.isStale || _wantsOlder > 0 || _wantsNewer > 0 || _doubted > 0;
   }
 
   /// Moves to a message, or with null to the end.
   void jump(int? seq) {
     _anchor = (seq ?? 0) > _tail.head ? seq : null;
-    if (_anchor != null) conversation.check();
+    if (_anchor != null) _reader.isUnchecked = true;
     final at = min(seq ?? _tail.head, _tail.head);
     timeline = Timeline(at + 1, at, thread);
     _wantsNewer = min(_pageSize ~/ 2, _tail.head - at);
@@ -55,7 +64,7 @@ class Pager extends Live {
   /// Takes what the cache has of the wanted pages.
   void fill() {
     if (_anchor case final seq? when seq <= _tail.head) jump(seq);
-    if (!conversation.isBehind) _anchor = null; // No message has that seq.
+    if (!_reader.isBehind) _anchor = null; // No message has that seq.
     _take(_tail);
     timeline.expire(session.hasPassed);
   }
@@ -68,14 +77,14 @@ class Pager extends Live {
 
   @override
   Future<void> refresh() async {
-    if (conversation.isStale) return conversation.refresh();
+    if (_reader.isStale) return _reader.refresh();
     _limit = min(max(_pageSize, 2 * _limit), page);
     if (_wantsOlder > 0) return _take(await _readBack(timeline.from - 1));
-    if (_wantsNewer > 0) return _take(await conversation.read(timeline.head + 1, _tail.head, _limit, thread: thread));
+    if (_wantsNewer > 0) return _take(await _reader.read(timeline.head + 1, _tail.head, _limit, thread: thread));
     await _readAgain();
   }
 
-  Future<Timeline?> _readBack(int to) => conversation.read(1, to, _limit, back: true, thread: thread);
+  Future<Timeline?> _readBack(int to) => _reader.read(1, to, _limit, back: true, thread: thread);
 
   void _take(Timeline? source) {
     if (source == null) return;

@@ -1,3 +1,13 @@
+import 'dart:collection';
+import 'dart:math';
+
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'messages.dart';
+import 'push_token.dart';
+import 'rows.dart';
+
 /// A closed account has a name of another form, for which the node would refuse a whole request.
 final _userName = RegExp(r'^[a-z0-9._-]+$');
 
@@ -12,20 +22,20 @@ class People extends Live {
   final Rows _rows;
   final Map<String, Profile> _profiles;
   final _shown = <String>{}; // On this connection.
-  final _wanted = <String>{};
+  final _wanted = <String, Place>{}; // With a place that names each user.
 
   @override
   bool get isStale => _wanted.isNotEmpty;
 
-  /// Returns the known profiles among these.
-  Map<String, Profile> show(Iterable<String> names) {
-    for (final name in names) {
-      if (_shown.add(name) && _userName.hasMatch(name) && _wanted.add(name)) session.changed.fire();
-    }
-    return UnmodifiableMapView({for (final name in names) name: ?_profiles[name]});
+  /// Returns the known profiles of the users whom [records] of a conversation name, and of these [members].
+  Map<String, Profile> show(String id, Iterable<Message> records, List<String> members) {
+    final places = _placesOf(id, records, members)..forEach(_want);
+    return UnmodifiableMapView({for (final name in places.keys) name: ?_profiles[name]});
   }
 
-  void doubt(List<String> names) => show(names.where(_profiles.containsKey));
+  void doubt(String id, Iterable<Message> records, List<String> members) => _placesOf(id, records, members)
+    ..removeWhere((name, _) => !_profiles.containsKey(name))
+    ..forEach(_want);
 
   void clear() {
     _profiles.clear();
@@ -41,14 +51,43 @@ class People extends Live {
   @override
   Future<void> refresh() async {
     final hasBatches = session.offers('apps');
-    final names = _wanted.take(hasBatches ? profilesPerRequest : 1).toSet();
-    final answer = await (hasBatches ? session.ask('people', {'names': names}) : session.ask('profile', {'name': names.first}));
-    final found = [...?answer?.people?.people, ?answer?.profile]..forEach(_put);
-    _wanted.removeAll(names);
-    names.difference({for (final x in found) x.name}).forEach(_forget);
+    final names = _wanted.keys.take(hasBatches ? profilesPerRequest : 1).toSet();
+    final answer = await (hasBatches
+        ? session.ask('people', {'names': names})
+        : session.ask('profile', {'name': names.first}));
+    _take([...?answer?.people?.people, ?answer?.profile]);
+    for (final name in names) {
+      if (_wanted[name] case final place? when hasBatches) _take(await _readPage(place) ?? []);
+      if (_wanted.remove(name) != null) _forget(name);
+    }
     final surplus = max(0, _profiles.length - maxCachedProfiles);
     _profiles.keys.where((x) => !_shown.contains(x)).take(surplus).toList().forEach(_forget);
   }
+
+  /// A confined user gets most profiles only with a page that names them.
+  Future<List<Profile>?> _readPage(Place place) async {
+    final (conversation: id, :seq) = place;
+    const fields = {
+      'with': ['people'],
+      'limit': cachedPage,
+    };
+    if (seq == null) return (await session.ask('members', {...fields, 'room': id}))?.members?.people;
+    return (await session.history(id, {...fields, 'from': seq, 'shared': true}))?.people;
+  }
+
+  Map<String, Place> _placesOf(String id, Iterable<Message> records, List<String> members) => {
+    for (final name in members) name: (conversation: id, seq: null),
+    for (final x in records)
+      for (final name in x.userNames) name: (conversation: id, seq: x.seq > 0 ? x.seq : null),
+  };
+
+  void _want(String name, Place place) {
+    if (!_shown.add(name) || !_userName.hasMatch(name)) return;
+    _wanted[name] = place;
+    session.changed.fire();
+  }
+
+  void _take(List<Profile> found) => found.where((x) => _wanted.remove(x.name) != null).forEach(_put);
 
   void _put(Profile x) => _rows.put(RowKeys.profile + x.name, _profiles[x.name] = x);
 

@@ -1,3 +1,8 @@
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'rows.dart';
+
 /// Tells whether the members of a conversation, or what they may do, must be read again.
 bool mayChangeMembers(ServerFrame frame, String? id) => switch (frame) {
   ServerFrame(:final can?) => can.conversation == null || can.conversation == id,

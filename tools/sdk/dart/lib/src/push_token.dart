@@ -1,3 +1,9 @@
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'model.dart';
+import 'rows.dart';
+
 /// The conversation to which a push leads, and the message if it names one.
 typedef Place = ({String conversation, int? seq});
 

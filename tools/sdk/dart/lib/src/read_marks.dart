@@ -1,3 +1,11 @@
+import 'dart:math';
+
+import 'entry.dart';
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'rows.dart';
+
 /// The part of the outbox that passes all else: the highest read mark of each conversation.
 class ReadMarks extends Live {
   ReadMarks(super.session, this._rows) : waiting = _rows.load(RowKeys.read, (int x) => x) {

@@ -1,3 +1,9 @@
+import 'dart:convert';
+
+import 'exceptions.dart';
+import 'store.dart';
+import 'tasks.dart';
+
 /// The keys of a store, or their beginnings.
 abstract final class RowKeys {
   static const identity = 'identity';
@@ -66,7 +72,8 @@ class Rows {
     if (_set(key, null)) _staged[key] = null;
   }
 
-  void deleteWhere(bool Function(String key) test) => _groups.values.expand((x) => x.keys).where(test).toList().forEach(delete);
+  void deleteWhere(bool Function(String key) test) =>
+      _groups.values.expand((x) => x.keys).where(test).toList().forEach(delete);
 
   void clear(String prefix) => deleteWhere((key) => key.startsWith(prefix));
 
@@ -90,7 +97,8 @@ class Rows {
     final group = _groups[_groupOf(key)] ??= {};
     final before = group.remove(key);
     if (text != null) group[key] = text;
-    if (key.startsWith(RowKeys.message) || key.startsWith(RowKeys.pin)) cachedSize += (text ?? '').length - (before ?? '').length;
+    if (key.startsWith(RowKeys.message) || key.startsWith(RowKeys.pin))
+      cachedSize += (text ?? '').length - (before ?? '').length;
     return before != text;
   }
 

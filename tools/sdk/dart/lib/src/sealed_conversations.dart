@@ -1,6 +1,17 @@
+import 'connection.dart';
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'ids.dart';
+import 'model.dart';
+import 'rows.dart';
+import 'session.dart';
+
 const _beyondAllEpochs = (1 << 53) - 1;
 const _contentFields = ['text', 'file', 'location', 'kind', 'body', 'attachments', 'data', 'summary', 'push', 'poll'];
-const sealedOnly = RefusedException(ErrorCode.sealedOnly, 'the conversation is encrypted end to end, and this library cannot encrypt');
+const sealedOnly = RefusedException(
+  ErrorCode.sealedOnly,
+  'the conversation is encrypted end to end, and this library cannot encrypt',
+);
 
 /// Tells whether a request shows the node what the user writes for a conversation.
 bool hasPlainContent(String request, Json fields) => switch (request) {
@@ -52,7 +63,9 @@ class SealedConversations {
 
   /// Sends any request once, on the connection on which it was checked.
   Future<ServerFrame> request(String name, Json fields) async {
-    final to = name == 'change_contact' ? '@${fields['name']}'.replaceFirst('@@', '@') : fields['to'] ?? fields['conversation'];
+    final to = name == 'change_contact'
+        ? '@${fields['name']}'.replaceFirst('@@', '@')
+        : fields['to'] ?? fields['conversation'];
     final id = to is String && hasPlainContent(name, fields) ? conversationId(_session.me.user, to) : null;
     final answer = await guard(id, () async {
       final connection = await _session.awaitOnline();

@@ -1,3 +1,17 @@
+import 'dart:math';
+
+import 'chat_options.dart';
+import 'chat_state.dart';
+import 'connection.dart';
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'ids.dart';
+import 'latest.dart';
+import 'login.dart';
+import 'model.dart';
+import 'rows.dart';
+import 'tasks.dart';
+
 /// The incarnation before the first restore, and that of an older node.
 const _original = '0000000000000000';
 
@@ -46,19 +60,33 @@ class Identity {
 
   String get key => '$user~$token';
 
-  Json toJson() => {'user': user, 'word': word, 'token': token, 'isLent': isLent, 'deployment': deployment, 'incarnation': incarnation, 'devices': devices, 'counter': counter, 'since': since, 'isBehind': isBehind};
+  Json toJson() => {
+    'user': user,
+    'word': word,
+    'token': token,
+    'isLent': isLent,
+    'deployment': deployment,
+    'incarnation': incarnation,
+    'devices': devices,
+    'counter': counter,
+    'since': since,
+    'isBehind': isBehind,
+  };
 }
 
 /// Keeps a device logged in (docs/build/clients.md, "Coming back").
 class Session {
   Session(this._url, String user, this.options, this._rows, this.tasks, this._login)
-    : me = Identity(_rows.get(RowKeys.identity) ?? {'user': user}), address = _url {
+    : me = Identity(_rows.get(RowKeys.identity) ?? {'user': user}),
+      address = _url {
     if (me.user != user) throw StoreException('the store belongs to ${me.user}, not to $user');
     tasks.onEnd((error) {
       online = null;
       _connection?.drop();
       final isWanted = error.code == 'closed' || error.code == 'logged_out';
-      state..value = (phase: isWanted ? ChatPhase.closed : ChatPhase.refused, error: error)..close();
+      state
+        ..value = (phase: isWanted ? ChatPhase.closed : ChatPhase.refused, error: error)
+        ..close();
     });
   }
 
@@ -139,7 +167,8 @@ class Session {
     }
   }
 
-  Future<HistoryPage?> history(String id, Json fields) async => (await ask('history', {...fields, 'conversation': id}))?.history;
+  Future<HistoryPage?> history(String id, Json fields) async =>
+      (await ask('history', {...fields, 'conversation': id}))?.history;
 
   void setAway(bool away) {
     final isLaunch = !isAway && online == null && !isUnreachable;
@@ -196,10 +225,19 @@ class Session {
   }
 
   Future<void> _logIn(Connection to) async {
-    await to.request('hello', {'agent': 'parley-chat-dart', 'user': me.user, 'features': ['rich']});
+    await to.request('hello', {
+      'agent': 'parley-chat-dart',
+      'user': me.user,
+      'features': ['rich'],
+    });
     final given = _credentials ?? Credentials.token(me.token);
-    await to.request('login', {'name': me.user, 'kind': options.kind, 'label': options.label, given.kind: given.secret,
-      if (given.kind == 'token') 'resume': resume() else 'device': me.word});
+    await to.request('login', {
+      'name': me.user,
+      'kind': options.kind,
+      'label': options.label,
+      given.kind: given.secret,
+      if (given.kind == 'token') 'resume': resume() else 'device': me.word,
+    });
     if (isAway) _tellPresence();
   }
 
@@ -208,7 +246,7 @@ class Session {
 
   void _receive(ServerFrame frame) {
     if (frame.closing case final closing?) {
-      final elsewhere = closing.json.containsKey('elsewhere') ? closing.elsewhere : <String>[];
+      final elsewhere = closing.elsewhere;
       _learn(elsewhere);
       _skipsBackoff = elsewhere.isNotEmpty && online != null;
     }

@@ -1,3 +1,5 @@
+import 'dart:io';
+
 /// Keeps token, cursors, outbox and cache of one device. Its methods are called one at a time.
 abstract interface class Store {
   /// The folder for the outbox's copies of files. Without one they lie in a temporary folder, and go with the chat.

@@ -1,3 +1,8 @@
+import 'dart:async';
+import 'dart:math';
+
+import 'exceptions.dart';
+
 final _clock = Stopwatch()..start();
 final _random = Random();
 
@@ -27,9 +32,11 @@ class Wakeup {
   Future<void> next([int? timeoutMs]) async {
     final woken = Completer<void>();
     _waiting.add(woken);
-    final stop = timeoutMs == null ? null : _tasks.after(timeoutMs, () {
-      if (_waiting.remove(woken)) woken.complete();
-    });
+    final stop = timeoutMs == null
+        ? null
+        : _tasks.after(timeoutMs, () {
+            if (_waiting.remove(woken)) woken.complete();
+          });
     await woken.future;
     stop?.call();
   }
@@ -77,7 +84,11 @@ class Tasks {
     try {
       if (error == null) await task();
     } catch (e, stack) {
-      end(e is ClosedException || e is StoreException ? e as ParleyException : ClosedException('failed', 'the chat has failed: $e\n$stack'));
+      end(
+        e is ClosedException || e is StoreException
+            ? e as ParleyException
+            : ClosedException('failed', 'the chat has failed: $e\n$stack'),
+      );
     }
   });
 

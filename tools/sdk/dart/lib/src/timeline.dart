@@ -1,3 +1,10 @@
+import 'dart:collection';
+import 'dart:math';
+
+import 'entry.dart';
+import 'generated/models.dart';
+import 'messages.dart';
+
 /// All that a conversation, or one [thread] of it, has from the seq [from] to [head]. It uses no clock and no network.
 ///
 /// Revisions and events aside are folded into their targets and not kept, so a recall leaves no text of an edit.
@@ -78,45 +85,44 @@ class Timeline {
   bool _isShown(Message record) => thread != null || record.apart != true;
 
   /// A tombstone that does not raise the ordinal was an edit or a reaction.
-  bool _isErasedRevision(Message x) => x is TombstoneMessage && x.apart != true && x.ordinal == records[records.lastKeyBefore(x.seq)]?.ordinal;
+  bool _isErasedRevision(Message x) =>
+      x is TombstoneMessage && x.apart != true && x.ordinal == records[records.lastKeyBefore(x.seq)]?.ordinal;
 
-  Iterable<Message> _select(Timeline source) => source.records.values.where((x) => _isShown(x) && (source.thread == thread || x.threadRoot == thread));
+  Iterable<Message> _select(Timeline source) =>
+      source.records.values.where((x) => _isShown(x) && (source.thread == thread || x.threadRoot == thread));
 }
 
-typedef BareRow = ({String key, Message message, Entry? entry});
+/// A row of a window while it is being made. An own message keeps the key that it had in the outbox.
+class BareRow {
+  BareRow(this.message, int? ownKey, [this.entry]) : key = ownKey == null ? _keyOf(message) : 'own-$ownKey';
+
+  final String key;
+  final Entry? entry;
+  final reacted = <String>{};
+  Message message;
+
+  /// Makes the row what it will be once the node has stored an own reply or revision.
+  void foresee(Message draft) {
+    final (x, before) = (message, reacted.length);
+    if (draft is! RevisionMessage) {
+      message = x.copy({'replies': x.replyCount + 1});
+    } else if (x is ContentMessage) {
+      draft.change == RevisionKind.react ? reacted.add(draft.reaction!) : reacted.remove(draft.reaction);
+      final count = (x.reactions?[draft.reaction] ?? 0) + reacted.length - before;
+      message = x.revised(RevisionMessage.fromJson({...draft.json, 'seq': (x.edited ?? x.seq) + 1, 'count': count}));
+    }
+  }
+}
 
 /// Returns [stored] with the [drafts] of the outbox applied. [isAppended] chooses the new messages that follow.
-///
-/// [keys] has the keys that own messages had in the outbox.
-List<BareRow> rowsOf(List<Message> stored, Map<Entry, Message> drafts, Map<ClientId, int> keys, bool Function(Message) isAppended) {
-  final rows = <BareRow>[for (final x in stored) (key: _keyOf(x, keys[x.clientId]), message: x, entry: null)];
-  final lastChanges = <(int, String?), String>{};
-  void changeRow(int? seq, Message Function(Message) how) {
-    final i = seq == null ? -1 : rows.lastIndexWhere((x) => x.message.seq == seq);
-    if (i >= 0) rows[i] = (key: rows[i].key, message: how(rows[i].message), entry: rows[i].entry);
-  }
-
+List<BareRow> rowsOf(Iterable<BareRow> stored, Map<Entry, Message> drafts, bool Function(Message) isAppended) {
+  final rows = [...stored];
   for (final MapEntry(key: entry, value: draft) in drafts.entries) {
-    if (draft is! RevisionMessage) {
-      if (!entry.isRefused) changeRow(draft.threadRoot, (x) => x.copy({'replies': x.replyCount + 1}));
-      if (isAppended(draft)) rows.add((key: _keyOf(draft, entry.key), message: draft, entry: entry));
-    } else if (!entry.isRefused) {
-      final subject = (draft.target, draft.reaction);
-      if (draft.reaction == null || lastChanges[subject] != draft.change) changeRow(draft.target, (x) => _foreseen(x, draft));
-      lastChanges[subject] = draft.change;
-    }
+    final target = draft is RevisionMessage ? draft.target : draft.threadRoot;
+    if (target != null && !entry.isRefused) rows.where((x) => x.message.seq == target).firstOrNull?.foresee(draft);
+    if (draft is! RevisionMessage && isAppended(draft)) rows.add(BareRow(draft, entry.key, entry));
   }
   return rows;
 }
 
-String _keyOf(Message x, int? own) {
-  if (own != null) return 'own-$own';
-  return x.seq > 0 ? '${x.seq}' : 'live-${x.sender}-${x.time}-${x.clientId?.counter}';
-}
-
-/// Returns the message as it will be once the node has stored an own revision.
-Message _foreseen(Message x, RevisionMessage draft) {
-  if (x is! ContentMessage) return x;
-  final count = (x.reactions?[draft.reaction] ?? 0) + (draft.change == RevisionKind.react ? 1 : -1);
-  return x.revised(RevisionMessage.fromJson({...draft.json, 'seq': (x.edited ?? x.seq) + 1, 'count': count}));
-}
+String _keyOf(Message x) => x.seq > 0 ? '${x.seq}' : 'live-${x.sender}-${x.time}-${x.clientId?.counter}';

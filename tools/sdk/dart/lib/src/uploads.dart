@@ -1,10 +1,40 @@
+import 'dart:io';
+import 'dart:isolate';
+import 'dart:math';
+import 'dart:typed_data';
+
+import 'exceptions.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'hashes.dart';
+import 'http.dart';
+import 'model.dart';
+import 'tasks.dart';
+
 /// The name of each copy begins with this.
 const copyPrefix = 'parley-upload-';
 
 /// A file for `Chat.sendFile`. The chat calls [open] once, and sets `size` and `sha256` of [details].
 final class OutgoingFile {
-  OutgoingFile(String name, this.open, {String? type, int? width, int? height, int? durationMs, String? preview, String? waveform})
-    : details = FileInput(name: name, size: 0, type: type, width: width, height: height, durationMs: durationMs, preview: preview, waveform: waveform);
+  OutgoingFile(
+    String name,
+    this.open, {
+    String? type,
+    int? width,
+    int? height,
+    int? durationMs,
+    String? preview,
+    String? waveform,
+  }) : details = FileInput(
+         name: name,
+         size: 0,
+         type: type,
+         width: width,
+         height: height,
+         durationMs: durationMs,
+         preview: preview,
+         waveform: waveform,
+       );
 
   OutgoingFile.of(File file, {String? type}) : this(file.uri.pathSegments.last, file.openRead, type: type);
 
@@ -40,7 +70,11 @@ class Uploads {
     } finally {
       await output.close();
     }
-    return FileInput.fromJson({...file.details.json, 'size': await target.length(), 'sha256': await _hashInIsolate(target)});
+    return FileInput.fromJson({
+      ...file.details.json,
+      'size': await target.length(),
+      'sha256': await _hashInIsolate(target),
+    });
   }
 
   /// Goes on from what the node holds. [onHeld] gets that number before each part, and may throw.

@@ -1,3 +1,20 @@
+import 'dart:collection';
+
+import 'cache.dart';
+import 'cached_conversation.dart';
+import 'exceptions.dart';
+import 'generated/models.dart';
+import 'live.dart';
+import 'members.dart';
+import 'messages.dart';
+import 'pager.dart';
+import 'people.dart';
+import 'permissions.dart';
+import 'sealed_conversations.dart';
+import 'session.dart';
+import 'timeline.dart';
+import 'window_state.dart';
+
 Window openWindow(Cache cache, SealedConversations sealed, Pager pager) => Window._(cache, sealed, pager);
 
 /// A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Windows").
@@ -48,23 +65,37 @@ final class Window {
   WindowState _present() {
     _pager.fill();
     final (marks, typing, thread) = (_members.marks, _members.typing(), _pager.thread);
-    bool isAppended(Message x) => _pager.isAtEnd && (thread != null ? x.threadRoot == thread : !(x.mayBeApart && marks.keepsThreadsApart));
+    bool isAppended(Message x) =>
+        _pager.isAtEnd && (thread != null ? x.threadRoot == thread : !(x.mayBeApart && marks.keepsThreadsApart));
     final stored = _pager.timeline.shown();
     for (final x in _conversation.live.where((x) => isAppended(x) && !_session.hasPassed(x.expiry))) {
       stored.insert(stored.lastIndexWhere((y) => y.time <= x.time) + 1, x);
     }
-    final drafts = {for (final x in _conversation.pending()) x: x.draft(_session.me)};
-    final rows = rowsOf(stored, drafts, _conversation.keys, isAppended);
+    final drafts = {for (final x in _conversation.own.pending()) x: x.draft(_session.me)};
+    final rows = rowsOf(stored.map(_conversation.own.rowOf), drafts, isAppended);
     final pins = _conversation.pins.records.values;
-    final people = _cache.people.show({for (final x in rows.map((x) => x.message).followedBy(pins)) ...x.userNames, ...typing});
+    final people = _cache.people.show(_conversation.id, rows.map((x) => x.message).followedBy(pins), typing);
     return WindowState(
       rows: UnmodifiableListView([
-        for (final (:key, :message, :entry) in rows)
-          WindowRow(key, message, unsent: entry?.sent == null ? entry?.unsent : null, progress: entry?.progress,
-            name: people[message.sender]?.shownName, receipt: marks.receiptOf(message, _session.me.user)),
+        for (final BareRow(:key, :message, :entry, :reacted) in rows)
+          WindowRow(
+            key,
+            message,
+            unsent: entry?.sent == null ? entry?.unsent : null,
+            progress: entry?.progress,
+            name: people[message.sender]?.shownName,
+            receipt: marks.receiptOf(message, _session.me.user),
+            reacted: [...reacted],
+          ),
       ]),
-      isAtStart: _pager.timeline.isAtStart, isAtEnd: _pager.isAtEnd, isLoading: _pager.isLoading,
-      pins: List.unmodifiable(pins), typing: List.unmodifiable(typing), people: people, can: _permissions.can, isSealed: _sealed.contains(_conversation.id),
+      isAtStart: _pager.timeline.isAtStart,
+      isAtEnd: _pager.isAtEnd,
+      isLoading: _pager.isLoading,
+      pins: List.unmodifiable(pins),
+      typing: List.unmodifiable(typing),
+      people: people,
+      can: _permissions.can,
+      isSealed: _sealed.contains(_conversation.id),
     );
   }
 }

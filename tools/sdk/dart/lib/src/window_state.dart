@@ -1,9 +1,21 @@
+import 'entry.dart';
+import 'generated/models.dart';
+import 'model.dart';
+
 /// How far an own message has come, by the furthest other member.
 enum ReceiptState { sent, delivered, read }
 
 /// A message, an event or a tombstone in a window.
 final class WindowRow extends Value {
-  const WindowRow(this.key, this.message, {this.unsent, this.progress, this.name, this.receipt});
+  const WindowRow(
+    this.key,
+    this.message, {
+    this.unsent,
+    this.progress,
+    this.name,
+    this.receipt,
+    this.reacted = const [],
+  });
 
   /// Stays the same while the window is open, also when the node stores an own message.
   final String key;
@@ -21,12 +33,25 @@ final class WindowRow extends Value {
   final String? name;
   final ReceiptState? receipt;
 
+  /// The user's own reactions, as far as this device has seen them.
+  final List<String> reacted;
+
   @override
-  List<Object?> get parts => [key, message, unsent, progress, name, receipt];
+  List<Object?> get parts => [key, message, unsent, progress, name, receipt, reacted];
 }
 
 final class WindowState extends Value {
-  const WindowState({required this.rows, required this.isAtStart, required this.isAtEnd, required this.isLoading, required this.pins, required this.typing, required this.people, required this.can, required this.isSealed});
+  const WindowState({
+    required this.rows,
+    required this.isAtStart,
+    required this.isAtEnd,
+    required this.isLoading,
+    required this.pins,
+    required this.typing,
+    required this.people,
+    required this.can,
+    required this.isSealed,
+  });
 
   /// The rows, oldest first.
   final List<WindowRow> rows;

@@ -30,21 +30,29 @@ internal class Cache(
     init {
         rows.beforeCommit = ::save
         session.onLoggedOut = ::drop
+        outbox.onUnchanged = { all[it.conversation]?.receiveUnchanged(it) }
     }
 
     fun of(id: String) = all.getOrPut(id) { make(id, Extent()) }
 
     /** Each window refreshes its own conversation. */
-    private fun waiting() = all.values.filter { it.isStale && it.pagers.isEmpty() }
+    private fun waiting() = all.values.filter { it.reader.isStale && it.pagers.isEmpty() }
+
+    private val CachedConversation.isNew get() = extent.head == 0L && extent.answered.isEmpty()
 
     override val isStale get() = list.isCurrent && waiting().isNotEmpty()
 
     override suspend fun refresh() {
-        val x = waiting().minWith(compareBy({ it.failedAt }, { -it.extent.active }))
-        if (x.extent.run { isLeft || head == 0L && answered.isEmpty() && isCrowded }) return x.evict()
-        x.failedAt = steadyTime()
-        x.refresh()
-        x.failedAt = 0
+        val x = waiting().minWith(compareBy({ it.reader.failedAt }, { -it.extent.active }))
+        if (x.extent.isLeft) return x.evict()
+        if (x.isNew &&
+            (isCrowded || all.values.count { it.extent.active > x.extent.active } >= PRELOADED_CONVERSATIONS)
+        ) {
+            return waiting().filter { it.isNew }.forEach { it.evict() }
+        }
+        x.reader.failedAt = steadyTime()
+        x.reader.refresh()
+        x.reader.failedAt = 0
     }
 
     override fun receive(frame: ServerFrame) {
@@ -82,7 +90,7 @@ internal class Cache(
         x.extent.isLeft = row.lastSeq > 0
         x.extent.active = row.active
         if (row.revised == true) { // An account may have been erased.
-            people.doubt(x.tail.records.values.map { it.sender } + listOfNotNull(known?.partner))
+            people.doubt(x.id, x.tail.records.values.toList(), listOfNotNull(known?.partner))
         }
         if (row.revised == true || hasMoved) x.invalidate()
         if (row.trimmed == true) x.trim(row.firstSeq)

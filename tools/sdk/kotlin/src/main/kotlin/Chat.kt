@@ -2,13 +2,10 @@ package parley.chat
 
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
-import kotlinx.coroutines.CoroutineStart.UNDISPATCHED
 import kotlinx.coroutines.Deferred
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.channels.BufferOverflow
-import kotlinx.coroutines.channels.SendChannel
-import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.MutableSharedFlow
 import kotlinx.coroutines.flow.MutableStateFlow
@@ -18,21 +15,16 @@ import kotlinx.coroutines.flow.asFlow
 import kotlinx.coroutines.flow.asSharedFlow
 import kotlinx.coroutines.flow.asStateFlow
 import kotlinx.coroutines.flow.catch
-import kotlinx.coroutines.flow.channelFlow
-import kotlinx.coroutines.flow.conflate
-import kotlinx.coroutines.flow.distinctUntilChanged
 import kotlinx.coroutines.flow.filter
 import kotlinx.coroutines.flow.filterIsInstance
 import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.future.future
-import kotlinx.coroutines.launch
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.runInterruptible
 import kotlinx.coroutines.sync.Mutex
 import kotlinx.coroutines.sync.withLock
 import kotlinx.coroutines.withContext
 import kotlinx.coroutines.withTimeoutOrNull
-import kotlinx.coroutines.yield
 import kotlinx.serialization.json.jsonObject
 import okhttp3.HttpUrl.Companion.toHttpUrl
 import okhttp3.RequestBody
@@ -73,7 +65,7 @@ class Chat private constructor(
     private val uploads = Uploads(store.uploadFolder) { Backend(http.copy(url = session.address.toHttpUrl())) }
     private val outbox: Outbox = Outbox(session, rows, tasks, sealed, uploads) { entry, sent ->
         inbox.fill(sent)
-        if (isCaching) cache.of(sent.conversation).receiveAnswered(entry, sent.seq)
+        if (screens.isCaching) cache.of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
     private val marks = ReadMarks(session, rows)
     private val pushToken = PushToken(session, rows)
@@ -84,7 +76,7 @@ class Chat private constructor(
         rows.clear(CACHE)
         Cache(session, Rows(NoStore(), emptyMap(), tasks), outbox, DEFAULT_CACHE_SIZE.toLong(), preloads = false)
     }
-    private var isCaching = false
+    private val screens: Screens = Screens(session, tasks, cache, marks)
     private val typedAt = HashMap<String, Long>()
     private val revoker = Logout(rows, http)
     private val received = MutableSharedFlow<ServerFrame>(0, MAX_UNREAD_FRAMES, BufferOverflow.DROP_OLDEST)
@@ -102,7 +94,7 @@ class Chat private constructor(
             outbox.abandon(error)
             marks.abandon(error)
         }
-        if (storesCache) startCache()
+        if (storesCache) screens.startCache()
         tasks.spawn { marks.follow() }
         tasks.spawn { pushToken.follow() }
         tasks.spawn { session.keepOnline() }
@@ -150,10 +142,10 @@ class Chat private constructor(
     override val frames: SharedFlow<ServerFrame> = received.asSharedFlow()
 
     /** The user's list: pinned conversations first, and then the most recent. It begins with the cache. */
-    val conversations: Flow<List<Conversation>> = follow { show(::listed) }
+    val conversations: Flow<List<Conversation>> = screens.conversations
 
     /** The same list with display names. */
-    val list: Flow<List<ListRow>> = follow { show { listed()?.map(cache.list::named) } }
+    val list: Flow<List<ListRow>> = screens.list
 
     /** Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use. */
     @JvmOverloads
@@ -161,7 +153,7 @@ class Chat private constructor(
         require(pageSize > 0) { "pageSize must be at least 1, not $pageSize" }
         requireSeq("thread", thread)
         requireSeq("at", at)
-        startCache()
+        screens.startCache()
         return Window(session, tasks, cache, sealed, idOf(to), pageSize, thread, at)
     }
 
@@ -173,54 +165,20 @@ class Chat private constructor(
     @JvmOverloads
     fun view(to: String, last: Int = 50): Flow<List<Message>> {
         require(last > 0) { "last must be at least 1, not $last" }
-        return follow {
-            val conversation = cache.of(idOf(to))
-            val pager = Pager(session, conversation, last, null)
-            var hasBegun = false
-            cache.watch(conversation, pager, null) {
-                show {
-                    pager.fill()
-                    val shown = pager.timeline.shown().takeLast(last)
-                    val isReady = if (session.isUnreachable) {
-                        shown.isNotEmpty()
-                    } else {
-                        cache.list.isCurrent &&
-                            pager.isCurrent
-                    }
-                    hasBegun = hasBegun || isReady
-                    shown.takeIf { hasBegun }
-                }
-            }
-        }
+        return screens.view(idOf(to), last)
     }
 
     /** Returns the user's permissions in a conversation, or without one the user's rights. */
     @JvmOverloads
-    fun can(to: String? = null): Flow<List<String>> = follow {
-        val permissions = Permissions(session, cache.rows, to?.let(::idOf))
-        show(permissions) { permissions.can.takeIf { !permissions.isStale || session.online == null } }
-    }
+    fun can(to: String? = null): Flow<List<String>> = screens.can(to?.let(::idOf))
 
     /** Returns the messages that others are writing. */
-    fun growing(to: String): Flow<List<GrowingText>> = follow {
-        val reader = GrowingReader(session, idOf(to))
-        show(reader, reader::items)
-    }
+    fun growing(to: String): Flow<List<GrowingText>> = screens.growing(idOf(to))
 
     /** Writes a file of a message to [target] part by part. [index] counts the attachments from 0. */
     @JvmSynthetic
-    suspend fun download(message: ContentMessage, target: OutputStream, index: Int = 0) {
-        val file = (message.attachments ?: listOfNotNull(message.file)).getOrNull(index)
-        requireNotNull(file) { "the message has no file with the index $index" }
-        requireSeq("the message's seq", message.seq)
-        for (from in 0 until file.size step PART_BYTES.toLong()) {
-            val size = minOf(file.size - from, PART_BYTES.toLong())
-            val range = "bytes=$from-${from + size - 1}"
-            val part = api.downloadFile(message.conversation, message.seq, index = index.toLong(), range = range)
-            if (part.size.toLong() != size) throw NetworkException("the answer to $range has ${part.size} bytes")
-            withContext(Dispatchers.IO) { target.write(part) }
-        }
-    }
+    suspend fun download(message: ContentMessage, target: OutputStream, index: Int = 0) =
+        api.downloadInParts(message, target, index)
 
     // -- sending -----------------------------------------------------------------------------------------------------
 
@@ -372,7 +330,7 @@ class Chat private constructor(
     /** Closes the chat and empties the store. If the node is away, the next chat on the store revokes the token. */
     @JvmSynthetic
     suspend fun logout() {
-        withContext(NonCancellable) { orNull { tasks.call { emptyScreens() } } }
+        withContext(NonCancellable) { orNull { tasks.call { screens.empty() } } }
         end(ClosedException("logged_out", "the device has logged out")) {
             if (isClosed) throw ClosedException("closed", "a closed chat cannot log out")
             cache.drop()
@@ -445,43 +403,6 @@ class Chat private constructor(
     // ----------------------------------------------------------------------------------------------------------------
 
     private val ParleyException.isWanted get() = this === tasks.error && code in setOf("closed", "logged_out")
-
-    /** A chat without a stored cache pays for none until it shows something. */
-    private fun startCache() = tasks.spawn {
-        if (isCaching) return@spawn
-        isCaching = true
-        for (part in listOf(cache.list, cache, cache.people)) launch(start = UNDISPATCHED) { part.follow() }
-        launch { cache.keepSaving() }
-        cache.keepExpiring()
-    }
-
-    /** Lets windows and lists show one last state. */
-    private suspend fun emptyScreens() {
-        session.isUnreachable = true
-        cache.drop()
-        yield()
-    }
-
-    private fun listed() = cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting)
-
-    /** The flow completes when the chat ends. [state] has the reason. */
-    private fun <T> follow(run: suspend SendChannel<T>.() -> Unit): Flow<T> = channelFlow {
-        startCache()
-        orNull { tasks.call { run(channel) } }
-    }.conflate().distinctUntilChanged()
-
-    /** Sends each value that is not null. */
-    private suspend fun <T> SendChannel<T>.show(present: () -> T?) {
-        while (true) {
-            present()?.let(::trySend)
-            session.changed.await()
-        }
-    }
-
-    private suspend fun <T> SendChannel<T>.show(part: Live, present: () -> T?) = coroutineScope {
-        launch(start = UNDISPATCHED) { part.follow() }
-        show(present)
-    }
 
     override suspend fun ask(name: String, vararg fields: Pair<String, Any?>) = request(name, fields.toMap())
 

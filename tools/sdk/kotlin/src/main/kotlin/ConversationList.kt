@@ -51,7 +51,7 @@ internal class ConversationList(
     }
 
     fun named(row: Conversation): ListRow {
-        val people = cache.people.show(row.last?.names.orEmpty() + listOfNotNull(row.partner))
+        val people = cache.people.show(row.conversation, listOfNotNull(row.last), listOfNotNull(row.partner))
         return ListRow(row, people[row.partner]?.shownName ?: row.title, people)
     }
 

@@ -27,6 +27,7 @@ internal class Outbox(
     private val outcomes = HashMap<Long, Outcome>()
     private val obsolete = HashSet<String>() // These copies wait until the store has lost their entries.
     private var lastKey = entries.keys.lastOrNull() ?: 0
+    var onUnchanged: (Entry) -> Unit = {}
     val unsent = MutableStateFlow(entries.values.map { it.unsent })
 
     init {
@@ -257,6 +258,7 @@ internal class Outbox(
 
     private fun refuse(entry: Entry, error: ParleyException) {
         val outcome = outcomes.remove(entry.key)
+        if (error.code == "unchanged") onUnchanged(entry)
         if (outcome?.isAwaited == true) remove(entry)
         outcome?.result?.completeExceptionally(error)
         entry.isFolded = false

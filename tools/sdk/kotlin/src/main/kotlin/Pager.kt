@@ -11,6 +11,7 @@ internal class Pager(
         private set
     private val capacity = maxOf(MAX_WINDOW_MESSAGES.toLong(), 2L * pageSize).coerceAtMost(1L shl 30).toInt()
     private val tail get() = conversation.tail
+    private val reader get() = conversation.reader
     private var anchor: Long? = null // The window moves here once the cache has come so far.
     private var wantsOlder = 0
     private var wantsNewer = 0
@@ -19,18 +20,18 @@ internal class Pager(
     private var wasAtEnd = true
 
     val isAtEnd get() = timeline.head >= tail.head
-    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || conversation.isBehind && timeline.records.isEmpty()
-    val isCurrent get() = !isLoading && !conversation.isBehind && doubted == 0L
+    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || reader.isBehind && timeline.records.isEmpty()
+    val isCurrent get() = !isLoading && !reader.isBehind && doubted == 0L
 
     override val isStale: Boolean get() {
         fill()
-        return conversation.isStale || wantsOlder > 0 || wantsNewer > 0 || doubted > 0
+        return reader.isStale || wantsOlder > 0 || wantsNewer > 0 || doubted > 0
     }
 
     /** Moves to a message, or with null to the end. */
     fun jump(seq: Long?) {
         anchor = seq?.takeIf { it > tail.head }
-        if (anchor != null) conversation.check()
+        if (anchor != null) reader.isUnchecked = true
         val at = minOf(seq ?: tail.head, tail.head)
         timeline = Timeline(at + 1, at, thread)
         wantsNewer = minOf(pageSize / 2L, tail.head - at).toInt()
@@ -62,17 +63,17 @@ internal class Pager(
     /** Takes what the cache has of the wanted pages. */
     fun fill() {
         anchor?.takeIf { it <= tail.head }?.let(::jump)
-        if (!conversation.isBehind) anchor = null // No message has that seq.
+        if (!reader.isBehind) anchor = null // No message has that seq.
         take(tail)
         timeline.expire(session::hasPassed)
     }
 
     override suspend fun refresh() {
-        if (conversation.isStale) return conversation.refresh()
+        if (reader.isStale) return reader.refresh()
         limit = minOf(maxOf(pageSize, 2 * limit), PAGE)
         when {
-            wantsOlder > 0 -> conversation.read(1, timeline.from - 1, true, limit, thread)?.let(::take)
-            wantsNewer > 0 -> conversation.read(timeline.head + 1, tail.head, false, limit, thread)?.let(::take)
+            wantsOlder > 0 -> reader.read(1, timeline.from - 1, true, limit, thread)?.let(::take)
+            wantsNewer > 0 -> reader.read(timeline.head + 1, tail.head, false, limit, thread)?.let(::take)
             else -> readAgain()
         }
     }
@@ -89,7 +90,7 @@ internal class Pager(
     private suspend fun readAgain() {
         val before = timeline
         val isCached = thread == null && doubted in tail.from..tail.head
-        val page = if (isCached) tail else conversation.read(1, doubted, true, limit, thread)
+        val page = if (isCached) tail else reader.read(1, doubted, true, limit, thread)
         if (page == null || timeline !== before) return
         val first = timeline.records.keys.firstOrNull() ?: timeline.from
         if (page.from <= first) timeline.from = page.records.lowerKey(first)?.let { it + 1 } ?: page.from

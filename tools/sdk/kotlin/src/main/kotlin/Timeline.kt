@@ -1,6 +1,5 @@
 package parley.chat
 
-import parley.chat.model.ClientId
 import parley.chat.model.ContentMessage
 import parley.chat.model.EventMessage
 import parley.chat.model.Message
@@ -84,51 +83,41 @@ internal class Timeline(var from: Long, var head: Long, val thread: Long? = null
         .filter { isShown(it) && (source.thread == thread || it.threadRoot == thread) }
 }
 
-/**
- * Returns [stored] with the [entries] of the outbox applied. [isAppended] chooses the new messages that follow.
- *
- * [keys] has the keys that own messages had in the outbox.
- */
+/** Returns [stored] with the [entries] of the outbox applied. [isAppended] chooses the new messages that follow. */
 internal fun rowsOf(
-    stored: List<Message>,
+    stored: List<WindowRow>,
     entries: List<Entry>,
-    keys: Map<ClientId, Long>,
     user: String,
     isAppended: (Message) -> Boolean,
 ): List<WindowRow> {
-    val rows = stored.mapTo(ArrayList()) { WindowRow(keys[it.clientId]?.let(::ownKey) ?: keyOf(it), it) }
-    val reactions = HashMap<Pair<Long, String?>, String>()
-    fun changeRow(seq: Long?, how: (Message) -> Message) {
-        val index = rows.indexOfLast { it.message.seq == seq }
-        if (index >= 0) rows[index] = rows[index].copy(message = how(rows[index].message))
-    }
+    val rows = ArrayList(stored)
     for (entry in entries) {
         val draft = entry.draft(user)
-        val isRefused = entry.unsent.refusal != null
-        if (draft is RevisionMessage) {
-            if (isRefused) continue
-            val before = reactions.put(draft.target to draft.reaction, draft.change)
-            if (draft.reaction == null || before != draft.change) changeRow(draft.target) { it.foreseen(draft) }
-        } else {
-            if (!isRefused) changeRow(draft.threadRoot) { it.withReplies((it.replyCount ?: 0) + 1, it.lastReplySeq) }
-            val unsent = entry.unsent.takeIf { entry.sent == null }
-            if (isAppended(draft)) rows += WindowRow(ownKey(entry.key), draft, unsent, entry.progress)
+        val target = ((draft as? RevisionMessage)?.target ?: draft.threadRoot).takeIf { entry.unsent.refusal == null }
+        val index = if (target == null) -1 else rows.indexOfLast { it.message.seq == target }
+        if (index >= 0) rows[index] = rows[index].foreseen(draft)
+        if (draft !is RevisionMessage && isAppended(draft)) {
+            rows += WindowRow(ownKey(entry.key), draft, entry.unsent.takeIf { entry.sent == null }, entry.progress)
         }
     }
     return rows
 }
 
-private fun ownKey(key: Long) = "own-$key"
+internal fun ownKey(key: Long) = "own-$key"
 
-private fun keyOf(x: Message) = if (x.seq > 0) "${x.seq}" else "live-${x.sender}-${x.time}-${x.clientId?.counter}"
+internal fun keyOf(x: Message) = if (x.seq > 0) "${x.seq}" else "live-${x.sender}-${x.time}-${x.clientId?.counter}"
 
 /** A tombstone that does not raise the ordinal was an edit or a reaction. */
 private fun Message.isErasedRevision(before: Message?) =
     this is TombstoneMessage && apart != true && ordinal == before?.ordinal
 
-/** Returns the message as it will be once the node has stored an own revision. */
-private fun Message.foreseen(draft: RevisionMessage): Message {
-    val count = (this as? ContentMessage ?: return this).reactions?.get(draft.reaction) ?: 0
-    val step = if (draft.change == RevisionKind.REACT) 1 else -1
-    return revised(draft.copy(seq = (edited ?: seq) + 1, count = count + step))
+/** Returns the row as it will be once the node has stored an own reply or revision. */
+private fun WindowRow.foreseen(draft: Message): WindowRow {
+    val x = message
+    if (draft !is RevisionMessage) return copy(message = x.withReplies((x.replyCount ?: 0) + 1, x.lastReplySeq))
+    if (x !is ContentMessage) return this
+    val reaction = setOfNotNull(draft.reaction)
+    val next = if (draft.change == RevisionKind.REACT) reacted + reaction else reacted - reaction
+    val count = (x.reactions?.get(draft.reaction) ?: 0) + next.size - reacted.size
+    return copy(message = x.revised(draft.copy(seq = (x.edited ?: x.seq) + 1, count = count)), reacted = next)
 }

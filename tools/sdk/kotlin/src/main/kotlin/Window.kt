@@ -89,10 +89,11 @@ class Window internal constructor(
         pager.fill()
         val live = conversation.live.filter { thread == null && pager.isAtEnd && !session.hasPassed(it.expiry) }
         val stored = (pager.timeline.shown() + live).sortedBy { it.time }
-        val rows = rowsOf(stored, conversation.pending(), conversation.keys, session.me.user, ::isAppended)
+        val rows =
+            rowsOf(stored.map(conversation.own::rowOf), conversation.own.pending(), session.me.user, ::isAppended)
         val pins = conversation.pins.records.values.toList()
         val typing = members.typing()
-        val people = cache.people.show((rows.map { it.message } + pins).flatMap { it.names } + typing)
+        val people = cache.people.show(id, rows.map { it.message } + pins, typing)
         val state = WindowState(
             rows.map { it.copy(name = people[it.message.sender]?.shownName, receipt = members.receiptOf(it.message)) },
             pager.timeline.isAtStart, pager.isAtEnd, pager.isLoading,

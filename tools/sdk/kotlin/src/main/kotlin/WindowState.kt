@@ -19,6 +19,8 @@ data class WindowRow(
     /** The sender's display name, once the chat has the profile. */
     val name: String? = null,
     val receipt: ReceiptState? = null,
+    /** The user's own reactions, as far as this device has seen them. */
+    val reacted: Set<String> = emptySet(),
 )
 
 data class WindowState(

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 import parley.chat.model.ContentMessage
 import parley.chat.model.CreateRoomBody
+import parley.chat.model.PutUserBody
 import parley.chat.model.RegisterBody
 import parley.chat.model.SendMessageBody
+import parley.chat.testing.DevNode
 import java.io.ByteArrayOutputStream
 import java.io.File
 import java.io.IOException
@@ -147,6 +149,56 @@ class PhoneTest {
             chat.logout()
             assertEquals(emptyList<String>(), window.states.last().texts)
         }
+    }
+
+    @Test
+    fun `a row has the user's own reactions, and a second one changes no count`() = scene {
+        val room = room()
+        val seq = write(room, "hello")
+        ada.connect().use { it.react(room, seq, "yes") }
+        ada.connect(FileStore(folder)).use { it.window(room).shows("hello") }
+        ada.offline(FileStore(folder)).use { chat ->
+            for (reaction in listOf("yes", "no")) chat.enqueueReaction(room, seq, reaction)
+            val row = chat.window(room).states.first().rows.last()
+            assertEquals(setOf("yes", "no"), row.reacted)
+            assertEquals(mapOf("yes" to 1L, "no" to 1L), (row.message as ContentMessage).reactions)
+        }
+    }
+
+    @Test
+    fun `a confined user sees display names`() = scene {
+        val room = room().also { write(it, "hello") }
+        ada.connect().use { it.send(bob.to, "hello") }
+        Node.backend.putUser(bob.to, PutUserBody(displayName = "Bob B."))
+        Node.backend.putUser(ada.to, PutUserBody(confined = true))
+        ada.connect().use { chat -> chat.window(room).states.first { it.rows.lastOrNull()?.name == "Bob B." } }
+        ada.connect().use { chat -> chat.list.first { it.first().title == "Bob B." } }
+    }
+
+    @Test
+    fun `a short token that has expired leaves the cache`() = scene {
+        DevNode.Builder().room("tea", "ada").start().use { node ->
+            val (room, token) = node.roomId("tea") to node.token("ada")
+            node.backend.sendMessage(room, SendMessageBody(text = "kept"))
+            Chat.connect(node.url, token.name, FileStore(folder)) { Token(token.token) }
+                .use { it.window(room).shows("kept") }
+            node.advance(40 * 86_400)
+            Chat.connect(node.url, token.name, FileStore(folder)) { error("no backend") }.use { chat ->
+                chat.state.first { "no backend" in "${it.error}" }
+                assertEquals(listOf("kept"), chat.window(room).states.first().texts)
+            }
+        }
+    }
+
+    @Test
+    fun `a new device reads only the most recent conversations`() = scene {
+        val rooms = List(PRELOADED_CONVERSATIONS + 2) { room() }
+        ada.connect(FileStore(folder)).use { chat ->
+            val skipped = Regex("""$CACHED_EXTENT${rooms[0]}[^}]*head""")
+            while (skipped !in journal.readText()) chat.request("ping")
+        }
+        val keys = FileStore(folder).use { it.open().keys }
+        assertEquals(rooms.drop(2), rooms.filter { room -> keys.any { it.startsWith(CACHED_MESSAGE + room) } })
     }
 
     @Test

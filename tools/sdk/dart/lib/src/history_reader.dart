@@ -1,0 +1,165 @@
+import 'dart:math';
+
+import 'cached_conversation.dart';
+import 'generated/limits.dart';
+import 'generated/models.dart';
+import 'messages.dart';
+import 'model.dart';
+import 'session.dart';
+import 'stored_messages.dart';
+import 'tasks.dart';
+import 'timeline.dart';
+
+typedef _Change = void Function(Timeline);
+typedef _Page = ({List<Message> records, bool hasMore, int head});
+
+/// Reads from the node what a cached conversation lacks.
+class HistoryReader {
+  HistoryReader(this._session, this._conversation);
+
+  /// The time of the last failed refresh. It lets other conversations go first.
+  var failedAt = 0;
+  var gapClosesAt = 0;
+
+  /// Asks once for what follows the head. The answer also tells what retention has deleted.
+  var isUnchecked = false;
+
+  final Session _session;
+  final CachedConversation _conversation;
+  final _readers = <List<_Change>>{}; // The changes during each request.
+  Future<void>? _refreshing;
+  var _epoch = 0; // Rises when the answers that are on their way become void.
+  var _pinEvents = 0;
+  var _outdatings = 0;
+  var _shortReads = 0;
+
+  Extent get extent => _conversation.extent;
+  Timeline get tail => _conversation.tail;
+  bool get _mustAsk => extent.needsPage || isUnchecked;
+  bool get isBehind => _mustAsk || extent.head < extent.wanted;
+  bool get _isDue => _mustAsk || isBehind && gapClosesAt <= steadyTime();
+  bool get isStale => _isDue || extent.needsPins || extent.outdated.isNotEmpty;
+
+  /// Applies a change to the pages that are on their way.
+  void overtake(void Function(Timeline) change) {
+    for (final x in _readers) x.add(change);
+  }
+
+  void voidAnswers() => ++_epoch;
+
+  void doubtPins() {
+    ++_pinEvents;
+    extent.needsPins = extent.keepsPins;
+  }
+
+  void outdate(int? seq) {
+    if (seq == null || _readers.isEmpty && !_conversation.timelines.any((x) => x.records.containsKey(seq))) return;
+    ++_outdatings;
+    extent.outdated.add(seq);
+  }
+
+  Future<void> refresh() => _refreshing ??= _refresh().whenComplete(() => _refreshing = null);
+
+  /// Reads one page of a range, at its start or from the [back]. Returns null if the answer has become void.
+  Future<Timeline?> read(int from, int to, int limit, {bool back = false, int? thread}) async {
+    final found = Timeline(from, to, thread);
+    final answer = await _ask({'from': from, 'to': to, 'back': back, 'limit': limit, 'thread': thread}, found);
+    if (answer == null) return null;
+    if (answer.hasMore && back) found.from = answer.records.first.seqBefore + 1;
+    if (answer.hasMore && !back) found.head = answer.records.last.seq;
+    if (thread == null) _conversation.extend(found);
+    return found;
+  }
+
+  Future<void> _refresh() async {
+    final hasNoUse = tail.records.isEmpty && (_conversation.pagers.isEmpty || tail.head == 0);
+    final gap = extent.wanted - tail.head;
+    if (_isDue) {
+      await (hasNoUse || gap > maxCachedMessages || extent.needsPage && gap <= 0 ? _readEnd() : _readOn());
+    } else if (extent.needsPins) {
+      await _readPins();
+    } else if (extent.outdated.firstOrNull case final seq?) {
+      await _readAgain(seq);
+    }
+    _conversation.advance();
+  }
+
+  Future<void> _readEnd() async {
+    final (wanted, found) = (extent.wanted, Timeline.unbounded());
+    final answer = await _ask({'back': true, 'limit': cachedPage}, found);
+    if (answer == null) return;
+    if (answer.hasMore) found.from = answer.records.first.seqBefore + 1;
+    found.head = _endOf(answer, wanted);
+    extent.needsPage = false;
+    if (tail.head > 0 && found.from <= tail.head + 1) {
+      _conversation.appendAll(answer.records, found.head);
+    } else if (found.head > tail.head) {
+      _conversation.own.recognise(answer.records);
+      _conversation.skipTo(found.head);
+    }
+    _conversation.extend(found);
+    _noteEnd(wanted);
+  }
+
+  Future<void> _readOn() async {
+    final wanted = extent.wanted;
+    final answer = await _ask({'from': tail.head + 1, 'limit': page}, Timeline.unbounded());
+    if (answer == null) return;
+    _conversation.appendAll(answer.records, _endOf(answer, wanted));
+    answer.hasMore ? isUnchecked = true : _noteEnd(wanted);
+  }
+
+  /// `head` may name a message that came after the request. [wanted] was known before it.
+  int _endOf(_Page answer, int wanted) => answer.records.lastOrNull?.seq ?? min(answer.head, wanted);
+
+  /// History may lag behind a push for a moment, and never reaches a seq that the user may not read.
+  void _noteEnd(int wanted) {
+    isUnchecked = false;
+    _shortReads = tail.head < wanted ? _shortReads + 1 : 0;
+    if (_shortReads > 0) gapClosesAt = steadyTime() + gapTimeout;
+    if (_shortReads > 2) extent.wanted = tail.head;
+  }
+
+  Future<void> _readPins() async {
+    final (before, found) = (_pinEvents, Timeline.unbounded());
+    for (var from = 1; _session.offers('rich');) {
+      final answer = await _ask({'pinned': true, 'from': from, 'limit': page}, found);
+      if (answer == null) return;
+      if (!answer.hasMore) break;
+      from = answer.records.last.seq + 1;
+    }
+    _conversation.pins.renew(found);
+    extent.needsPins = _pinEvents != before;
+  }
+
+  Future<void> _readAgain(int seq) async {
+    final before = _outdatings;
+    final found = await read(seq, seq, 1);
+    if (found == null) return;
+    for (final x in _conversation.timelines) x.change(seq, (old) => found.records[seq] ?? old);
+    if (_outdatings == before) extent.outdated.remove(seq);
+  }
+
+  /// Puts a page into [found], with the changes that have overtaken it. A refusal is an empty page.
+  Future<_Page?> _ask(Json fields, Timeline found) async {
+    final (before, changes) = (_epoch, <_Change>[]);
+    final HistoryPage? answer;
+    _readers.add(changes);
+    try {
+      answer = await _session.history(_conversation.id, {...fields, if (_session.offers('apps')) 'shared': true});
+    } finally {
+      _readers.remove(changes);
+    }
+    if (_epoch != before) return null;
+    if (answer == null) return (records: <Message>[], hasMore: false, head: 0);
+    final records = answer.messages..forEach(found.put);
+    for (final change in changes) change(found);
+    if (answer.first > 0) _conversation.trim(answer.first);
+    _conversation.own.recognise(records.where((x) => x.seq <= tail.head));
+    return (
+      records: [for (final x in records) found.records[x.seq] ?? x],
+      hasMore: answer.more && records.isNotEmpty,
+      head: answer.head,
+    );
+  }
+}

@@ -1,0 +1,103 @@
+import 'dart:math';
+
+import 'entry.dart';
+import 'generated/models.dart';
+import 'messages.dart';
+import 'model.dart';
+import 'rows.dart';
+import 'timeline.dart';
+
+/// The stored state of a cached conversation, without its messages.
+class Extent {
+  Extent([Json x = const {}])
+    : from = x['from'] as int? ?? 1,
+      head = x['head'] as int? ?? 0,
+      wanted = x['wanted'] as int? ?? 0,
+      active = x['active'] as int? ?? 0,
+      expires = x['expires'] as int?,
+      isLeft = x['isLeft'] == true,
+      needsPage = x['needsPage'] == true,
+      keepsPins = x['keepsPins'] == true,
+      needsPins = x['needsPins'] == true,
+      outdated = {...?(x['outdated'] as List<Object?>?)?.cast()},
+      answered = [...?(x['answered'] as List<Object?>?)?.cast<Json>().map(Entry.new)],
+      reacted = {...?(x['reacted'] as Json?)?.cast()};
+
+  int from;
+  int head;
+
+  /// The highest seq that is known to exist.
+  int wanted;
+
+  /// The time of the last activity.
+  int active;
+
+  /// The time at which the first stored message disappears.
+  int? expires;
+
+  /// The user has left, so the store gets no messages.
+  bool isLeft;
+  bool needsPage;
+  bool keepsPins;
+  bool needsPins;
+
+  /// Only the node has the annotations, replies or reactions of these messages.
+  final Set<int> outdated;
+
+  /// The node has stored these own entries behind [head]. Windows show them until their records come.
+  final List<Entry> answered;
+
+  /// The seq of the user's last change of each reaction, by message. It is negative after `unreact`.
+  final Map<String, Json> reacted;
+
+  Json toJson() => {
+    'from': from,
+    'head': head,
+    'wanted': wanted,
+    'active': active,
+    'expires': ?expires,
+    'isLeft': isLeft,
+    'needsPage': needsPage,
+    'keepsPins': keepsPins,
+    'needsPins': needsPins,
+    'outdated': [...outdated],
+    'answered': answered,
+    'reacted': reacted,
+  };
+}
+
+/// The rows of one conversation in the store. Its messages are decoded at their first use.
+class StoredMessages {
+  StoredMessages(this.id, this.extent, this._rows);
+
+  final String id;
+  final Extent extent;
+  late final tail = _load(RowKeys.message, Timeline(extent.from, extent.head));
+  late final pins = _load(RowKeys.pin, Timeline.unbounded());
+  final Rows _rows;
+  var _saved = <String, Message>{};
+
+  void save() {
+    final next = {
+      for (final x in tail.records.values) '${RowKeys.message}$id/${x.seq}': x,
+      for (final x in pins.records.values) '${RowKeys.pin}$id/${x.seq}': x,
+    };
+    if (extent.isLeft) next.clear();
+    _saved.keys.where((x) => !next.containsKey(x)).forEach(_rows.delete);
+    for (final MapEntry(:key, :value) in next.entries) {
+      if (!identical(_saved[key], value)) _rows.put(key, value);
+    }
+    _saved = next;
+    final times = [for (final x in next.values) ?x.expiry, for (final x in extent.answered) ?x.sent?.expires];
+    extent.expires = times.isEmpty ? null : times.reduce(min);
+    extent.from = extent.isLeft ? tail.head + 1 : tail.from;
+    _rows.put(RowKeys.extent + id, extent);
+  }
+
+  Timeline _load(String prefix, Timeline timeline) {
+    for (final x in _rows.load('$prefix$id/', Message.fromJson).values) {
+      timeline.records[x.seq] = _saved['$prefix$id/${x.seq}'] = x;
+    }
+    return timeline;
+  }
+}

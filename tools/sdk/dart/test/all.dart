@@ -1,0 +1,26 @@
+// Runs the tests of what the conformance suite does not reach. An argument chooses them by their claims.
+
+import 'dart:io';
+
+import 'chat_tests.dart';
+import 'node.dart';
+import 'store_tests.dart';
+import 'window_tests.dart';
+
+Future<void> main(List<String> arguments) async {
+  final all = {...storeTests, ...chatTests, ...windowTests}
+    ..removeWhere((claim, _) => !arguments.every(claim.contains));
+  final node = await Node.start();
+  var failed = 0;
+  for (final MapEntry(key: claim, value: test) in all.entries) {
+    try {
+      await Scene(node).run(test);
+    } catch (e, stack) {
+      print('FAILED: $claim\n$e\n$stack');
+      ++failed;
+    }
+  }
+  await node.stop();
+  print('${all.length - failed} passed, $failed failed');
+  if (failed > 0 || all.isEmpty) exit(1);
+}

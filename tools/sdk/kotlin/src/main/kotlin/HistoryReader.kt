@@ -1,0 +1,143 @@
+package parley.chat
+
+import kotlinx.coroutines.sync.Mutex
+import kotlinx.coroutines.sync.withLock
+import parley.chat.model.HistoryPage
+
+/** Reads from the node what a cached conversation lacks. */
+internal class HistoryReader(private val session: Session, private val conversation: CachedConversation) {
+    private val extent get() = conversation.extent
+    private val tail get() = conversation.tail
+    private val readers = HashMap<Any, MutableList<(Timeline) -> Unit>>() // The changes during each request.
+    private val refreshing = Mutex()
+    private var epoch = 0 // Rises when the answers that are on their way become void.
+    private var pinEvents = 0
+    private var outdatings = 0
+    private var shortReads = 0
+    var gapClosesAt = 0L
+
+    /** Asks once for what follows the head. The answer also tells what retention has deleted. */
+    var isUnchecked = false
+
+    /** The time of the last failed refresh. It lets other conversations go first. */
+    var failedAt = 0L
+    private val mustAsk get() = extent.needsPage || isUnchecked
+    val isBehind get() = mustAsk || extent.head < extent.wanted
+    private val isDue get() = mustAsk || isBehind && gapClosesAt <= steadyTime()
+    val isStale get() = isDue || extent.needsPins || extent.outdated.isNotEmpty()
+
+    /** Applies a change to the pages that are on their way. */
+    fun overtake(change: (Timeline) -> Unit) = readers.values.forEach { it += change }
+
+    fun voidAnswers() {
+        ++epoch
+    }
+
+    fun doubtPins() {
+        ++pinEvents
+        extent.needsPins = extent.keepsPins
+    }
+
+    fun outdate(seq: Long?) {
+        if (seq == null || readers.isEmpty() && conversation.timelines().none { seq in it.records }) return
+        ++outdatings
+        extent.outdated += seq
+    }
+
+    suspend fun refresh() = refreshing.withLock {
+        val hasNoUse = tail.records.isEmpty() && (conversation.pagers.isEmpty() || tail.head == 0L)
+        when {
+            isDue && (hasNoUse || extent.wanted - tail.head > MAX_CACHED_MESSAGES) -> readEnd()
+            extent.needsPage && tail.head >= extent.wanted -> readEnd()
+            isDue -> readOn()
+            extent.needsPins -> readPins()
+            else -> extent.outdated.firstOrNull()?.let { readAgain(it) }
+        }
+        conversation.advance()
+    }
+
+    /** Reads one page of a range, at its start or from the [back]. Returns null if the answer has become void. */
+    suspend fun read(from: Long, to: Long, back: Boolean, limit: Int, thread: Long? = null): Timeline? {
+        val found = Timeline(from, to, thread)
+        val fields = mapOf("from" to from, "to" to to, "back" to back, "limit" to limit, "thread" to thread)
+        val page = ask(fields, found) ?: return null
+        if (page.more && page.messages.isNotEmpty()) {
+            if (back) found.from = page.messages.first().seqBefore + 1 else found.head = page.messages.last().seq
+        }
+        if (thread == null) conversation.extend(found)
+        return found
+    }
+
+    private suspend fun readEnd() {
+        val wanted = extent.wanted
+        val found = Timeline(1, 0)
+        val page = ask(mapOf("back" to true, "limit" to CACHED_PAGE), found) ?: return
+        if (page.more) page.messages.firstOrNull()?.let { found.from = it.seqBefore + 1 }
+        found.head = page.end(wanted)
+        extent.needsPage = false
+        if (tail.head > 0 && found.from <= tail.head + 1) {
+            conversation.appendAll(page.messages, found.head)
+        } else if (found.head > tail.head) {
+            conversation.own.recognise(page.messages)
+            conversation.skipTo(found.head)
+        }
+        conversation.extend(found)
+        noteEnd(wanted)
+    }
+
+    private suspend fun readOn() {
+        val wanted = extent.wanted
+        val page = ask(mapOf("from" to tail.head + 1, "limit" to PAGE), Timeline(1, 0)) ?: return
+        val hasMore = page.more && page.messages.isNotEmpty()
+        conversation.appendAll(page.messages, page.end(wanted))
+        if (hasMore) isUnchecked = true else noteEnd(wanted)
+    }
+
+    /** `head` may name a message that came after the request. [wanted] was known before it. */
+    private fun HistoryPage.end(wanted: Long) = messages.lastOrNull()?.seq ?: minOf(head, wanted)
+
+    /** History may lag behind a push for a moment, and never reaches a seq that the user may not read. */
+    private fun noteEnd(wanted: Long) {
+        isUnchecked = false
+        shortReads = if (tail.head < wanted) shortReads + 1 else 0
+        if (shortReads > 0) gapClosesAt = steadyTime() + GAP_TIMEOUT
+        if (shortReads > 2) extent.wanted = tail.head
+    }
+
+    private suspend fun readPins() {
+        val found = Timeline(1, Long.MAX_VALUE)
+        var from = 1L
+        val before = pinEvents
+        while ("rich" in session.features) {
+            val page = ask(mapOf("pinned" to true, "from" to from, "limit" to PAGE), found) ?: return
+            from = (page.messages.lastOrNull()?.takeIf { page.more } ?: break).seq + 1
+        }
+        conversation.pins.renew(found)
+        extent.needsPins = pinEvents != before
+    }
+
+    private suspend fun readAgain(seq: Long) {
+        val before = outdatings
+        val found = read(seq, seq, false, 1) ?: return
+        found.records[seq]?.let { fresh -> conversation.timelines().forEach { it.change(seq) { fresh } } }
+        if (outdatings == before) extent.outdated -= seq
+    }
+
+    /** Puts a page into [found], with the changes that have overtaken it. A refusal is an empty page. */
+    private suspend fun ask(fields: Fields, found: Timeline): HistoryPage? {
+        val before = epoch
+        val changes = ArrayList<(Timeline) -> Unit>().also { readers[found] = it }
+        val page = try {
+            session.history(conversation.id, fields + ("shared" to true.takeIf { "apps" in session.features }))
+                ?: HistoryPage(conversation.id, head = 0, messages = emptyList(), more = false, first = 0)
+        } finally {
+            readers.remove(found)
+        }
+        if (epoch != before) return null
+        page.messages.forEach(found::put)
+        changes.forEach { it(found) }
+        if (page.first > 0) conversation.trim(page.first)
+        conversation.own.recognise(page.messages.filter { it.seq <= tail.head })
+        return page.copy(messages = page.messages.map { found.records[it.seq] ?: it })
+    }
+}

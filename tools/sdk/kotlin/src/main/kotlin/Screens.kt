@@ -1,0 +1,93 @@
+package parley.chat
+
+import kotlinx.coroutines.CoroutineStart.UNDISPATCHED
+import kotlinx.coroutines.channels.SendChannel
+import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.channelFlow
+import kotlinx.coroutines.flow.conflate
+import kotlinx.coroutines.flow.distinctUntilChanged
+import kotlinx.coroutines.launch
+import kotlinx.coroutines.yield
+import parley.chat.model.Conversation
+import parley.chat.model.Message
+
+/** Turns the cache into the flows of a [Chat]. */
+internal class Screens(
+    private val session: Session,
+    private val tasks: Tasks,
+    private val cache: Cache,
+    private val marks: ReadMarks,
+) {
+    var isCaching = false
+        private set
+    val conversations: Flow<List<Conversation>> = follow { show(::listed) }
+    val list: Flow<List<ListRow>> = follow { show { listed()?.map(cache.list::named) } }
+
+    fun view(id: String, last: Int): Flow<List<Message>> = follow {
+        val conversation = cache.of(id)
+        val pager = Pager(session, conversation, last, null)
+        var hasBegun = false
+        cache.watch(conversation, pager, null) {
+            show {
+                pager.fill()
+                val shown = pager.timeline.shown().takeLast(last)
+                val isReady = if (session.isUnreachable) {
+                    shown.isNotEmpty()
+                } else {
+                    cache.list.isCurrent &&
+                        pager.isCurrent
+                }
+                hasBegun = hasBegun || isReady
+                shown.takeIf { hasBegun }
+            }
+        }
+    }
+
+    fun can(id: String?): Flow<List<String>> = follow {
+        val permissions = Permissions(session, cache.rows, id)
+        show(permissions) { permissions.can.takeIf { !permissions.isStale || session.online == null } }
+    }
+
+    fun growing(id: String): Flow<List<GrowingText>> = follow {
+        val reader = GrowingReader(session, id)
+        show(reader, reader::items)
+    }
+
+    /** A chat without a stored cache pays for none until it shows something. */
+    fun startCache() = tasks.spawn {
+        if (isCaching) return@spawn
+        isCaching = true
+        for (part in listOf(cache.list, cache, cache.people)) launch(start = UNDISPATCHED) { part.follow() }
+        launch { cache.keepSaving() }
+        cache.keepExpiring()
+    }
+
+    /** Lets windows and lists show one last state. */
+    suspend fun empty() {
+        session.isUnreachable = true
+        cache.drop()
+        yield()
+    }
+
+    private fun listed() = cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting)
+
+    /** The flow completes when the chat ends. */
+    private fun <T> follow(run: suspend SendChannel<T>.() -> Unit): Flow<T> = channelFlow {
+        startCache()
+        orNull { tasks.call { run(channel) } }
+    }.conflate().distinctUntilChanged()
+
+    /** Sends each value that is not null. */
+    private suspend fun <T> SendChannel<T>.show(present: () -> T?) {
+        while (true) {
+            present()?.let(::trySend)
+            session.changed.await()
+        }
+    }
+
+    private suspend fun <T> SendChannel<T>.show(part: Live, present: () -> T?) = coroutineScope {
+        launch(start = UNDISPATCHED) { part.follow() }
+        show(present)
+    }
+}
