@@ -32,7 +32,7 @@ class Node {
   Node._(this._process, this._ready);
 
   static Future<Node> start() async {
-    final process = await Process.start('${Platform.environment['PARLEY_BIN']}/parleyd', ['--fixture']);
+    final process = await Process.start('${Platform.environment['PARLEY_BIN']}/parleyd', ['--dev', '--fixture']);
     process.stderr.listen(stderr.add);
     final lines = process.stdout.transform(utf8.decoder).transform(const LineSplitter()).asBroadcastStream();
     return Node._(process, jsonDecode(await lines.firstWhere((x) => x.startsWith('{'))) as Json);
@@ -47,9 +47,12 @@ class Node {
   Future<Json> backend(String method, String path, [Json body = const {}]) async {
     final request = await _client.openUrl(method, Uri.parse('$url/v1/$path'));
     request.headers.set('Authorization', 'Bearer ${_ready['api_key']}');
+    request.headers.contentType = ContentType.json;
     final response = await (request..add(utf8.encode(jsonEncode(body)))).close();
     final text = await utf8.decodeStream(response);
-    return response.statusCode < 300 ? jsonDecode(text) as Json : throw StateError('$method $path: $text');
+    return response.statusCode < 300
+        ? jsonDecode(text.isEmpty ? '{}' : text) as Json
+        : throw StateError('$method $path: $text');
   }
 
   Future<void> stop() async {

@@ -3,6 +3,7 @@ import 'dart:io';
 import 'dart:isolate';
 import 'dart:math';
 
+import 'folders.dart';
 import 'generated/limits.dart';
 import 'hashes.dart';
 import 'ids.dart';
@@ -39,11 +40,7 @@ final class FileStore implements Store {
 
   @override
   Future<Map<String, String>> open() async {
-    if (!await _folder.exists()) {
-      // Dart has no other way to make a folder that only its owner can read.
-      final made = await (await _folder.parent.create(recursive: true)).createTemp();
-      await made.rename(_folder.path);
-    }
+    if (!await _folder.exists()) makePrivate(await _folder.create(recursive: true));
     final path = await _folder.resolveSymbolicLinks();
     if (!_claimed.add(path)) throw _inUse;
     _claim = path;
@@ -115,5 +112,6 @@ Future<Map<String, String>> _compactInIsolate(File journal) => Isolate.run(() {
   File('${journal.path}.new')
     ..writeAsBytesSync(_lineOf(rows), flush: true)
     ..renameSync(journal.path);
+  syncFolder(journal.parent);
   return rows;
 });

@@ -6,7 +6,7 @@ import 'rows.dart';
 /// Tells whether the members of a conversation, or what they may do, must be read again.
 bool mayChangeMembers(ServerFrame frame, String? id) => switch (frame) {
   ServerFrame(:final can?) => can.conversation == null || can.conversation == id,
-  ServerFrame(message: EventMessage(aside: null, :final conversation)) => conversation == id,
+  ServerFrame(message: EventMessage(target: null, :final conversation)) => conversation == id,
   ServerFrame(conversation: Conversation(next: _?, :final conversation)) => conversation == id,
   ServerFrame(:final change?) => change.room == id,
   _ => frame.session != null || frame.conversations?.tooOld == true,

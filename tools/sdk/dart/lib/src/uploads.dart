@@ -4,6 +4,7 @@ import 'dart:math';
 import 'dart:typed_data';
 
 import 'exceptions.dart';
+import 'folders.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart';
 import 'hashes.dart';
@@ -42,7 +43,10 @@ final class OutgoingFile {
   final Stream<List<int>> Function() open;
 }
 
-Future<String> _hashInIsolate(File file) => Isolate.run(() => sha256Of(file.openRead()));
+Future<String> _syncAndHash(File file) => Isolate.run(() {
+  syncFolder(file.parent);
+  return sha256Of(file.openRead());
+});
 
 /// Keeps a copy of each file of the outbox, and uploads it in parts.
 class Uploads {
@@ -53,7 +57,7 @@ class Uploads {
   Directory? _temporary;
   var _running = 0;
 
-  Directory get _folder => _ownFolder ?? (_temporary ??= Directory.systemTemp.createTempSync(copyPrefix));
+  Directory get _folder => _ownFolder ?? (_temporary ??= makePrivate(Directory.systemTemp.createTempSync(copyPrefix)));
 
   File fileOf(String copy) => File('${_folder.path}/$copy');
 
@@ -73,7 +77,7 @@ class Uploads {
     return FileInput.fromJson({
       ...file.details.json,
       'size': await target.length(),
-      'sha256': await _hashInIsolate(target),
+      'sha256': await _syncAndHash(target),
     });
   }
 

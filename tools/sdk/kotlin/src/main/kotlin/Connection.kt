@@ -47,6 +47,7 @@ internal class Connection(client: OkHttpClient, url: String, private val onFrame
             }
 
             override fun onClosing(webSocket: WebSocket, code: Int, reason: String) {
+                webSocket.close(1000, null) // Otherwise OkHttp keeps the connection.
                 texts.close(NetworkException("$url has closed the connection with $code"))
             }
 

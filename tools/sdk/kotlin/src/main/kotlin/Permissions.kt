@@ -10,7 +10,7 @@ private val format = ListSerializer(String.serializer())
 /** Tells whether the members of a conversation, or what they may do, must be read again. */
 internal fun mayChangeMembers(frame: ServerFrame, id: String?): Boolean {
     val isPushed = frame.can?.let { it.conversation == null || it.conversation == id } == true
-    val changed = (frame.message as? EventMessage)?.takeIf { it.aside == null }?.conversation ?: frame.change?.room
+    val changed = (frame.message as? EventMessage)?.takeIf { it.target == null }?.conversation ?: frame.change?.room
         ?: frame.conversation?.takeIf { it.next != null }?.conversation
     return frame.session != null || frame.conversations?.tooOld == true || isPushed || (id != null && id == changed)
 }

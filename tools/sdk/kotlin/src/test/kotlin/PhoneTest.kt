@@ -12,6 +12,7 @@ import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 import parley.chat.model.ContentMessage
 import parley.chat.model.CreateRoomBody
+import parley.chat.model.IssueTokenBody
 import parley.chat.model.PutUserBody
 import parley.chat.model.RegisterBody
 import parley.chat.model.SendMessageBody
@@ -193,7 +194,8 @@ class PhoneTest {
     @Test
     fun `a new device reads only the most recent conversations`() = scene {
         val rooms = List(PRELOADED_CONVERSATIONS + 2) { room() }
-        ada.connect(FileStore(folder)).use { chat ->
+        val token = Token(Node.backend.issueToken(ada.to, IssueTokenBody(device = "new")).token)
+        Chat.connect(Node.url, ada.name, FileStore(folder)) { token }.use { chat ->
             val skipped = Regex("""$CACHED_EXTENT${rooms[0]}[^}]*head""")
             while (skipped !in journal.readText()) chat.request("ping")
         }
