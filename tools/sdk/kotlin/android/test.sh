@@ -27,14 +27,15 @@ PATH=$programs:$PATH run_java -cp "$classes" -Drobolectric.conscryptMode=OFF \
   -Drobolectric.offline=true -Drobolectric.dependency.dir=. \
   -Dreleased="$here/../src/test/resources/store-0.3.0" org.junit.runner.JUnitCore SqliteStoreTest
 
-run_java -cp r8.jar com.android.tools.r8.D8 --min-api 26 --lib android.jar --output d8.zip app/*.jar
+jdk=$(dirname "$(dirname "$(realpath "$(command -v javac)")")")
+run_java -cp r8.jar com.android.tools.r8.D8 --release --min-api 26 --lib android.jar --lib "$jdk" \
+  --output d8.zip app/*.jar
 
 # Android's build passes the rules of each jar to R8 in the same way.
 javac --release 8 -nowarn -cp 'app/*' -d . "$root/tools/sdk/fresh/app/Notes.java"
 for library in app/*.jar; do jar xf "$library" META-INF/proguard; done
 echo '-keep class Notes { public static void main(...); }' | cat - META-INF/proguard/* >rules.pro
 shrink() { run_java -cp r8.jar com.android.tools.r8.R8 --pg-conf rules.pro "$@" Notes.class app/*.jar; }
-jdk=$(dirname "$(dirname "$(realpath "$(command -v javac)")")")
 shrink --min-api 26 --lib android.jar --lib "$jdk" --output r8.zip
 shrink --classfile --lib "$jdk" --lib android.jar --output shrunk.jar
 shows_history_offline "Kotlin, shrunk by R8" java -cp shrunk.jar Notes
