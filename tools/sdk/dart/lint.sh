@@ -3,6 +3,6 @@
 set -eu
 cd "$(dirname "$0")"
 ./dart.sh pub get --offline >/dev/null
-[ "${1:-}" = --fix ] && set -- || set -- --output none --set-exit-if-changed
+if [ "${1:-}" = --fix ]; then set --; else set -- --output none --set-exit-if-changed; fi
 ./dart.sh format "$@" lib/*.dart lib/src/*.dart example test
 ./dart.sh analyze --fatal-infos

@@ -103,7 +103,8 @@ def _record(api: DeviceApi, record: Record) -> str:
     unions = [x for x in api.unions.values() if record.name in [*x.members.values(), x.unknown]]
     inherited = {x.name for union in unions for x in union.common}
     return "\n".join([
-        *_doc(record.text), f"final class {name} extends {unions[0].name if unions else 'Model'} {{",
+        *_doc(record.text),
+        f"final class {name} extends {unions[0].name if unions else 'Model'} {{",
         *_constructor(api, name, record.fields), f"  const {name}.fromJson(super.json);",
         *(line for x in record.fields if x.name not in inherited for line in _getter(api, x)), "}"])
 
