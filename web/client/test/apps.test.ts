@@ -82,6 +82,7 @@ suite("apps", () => node.remove(), () => {
       it(`${codec}: tokens for a ${namesDevice ? "named" : "temporary"} device expire, and no message is lost`,
         async () => {
           const ada = await Object.assign(visitor(), { seconds: 1, namesDevice }).open();
+          ada.chat.on("forgot", () => assert.fail("a token that has only expired has dropped the cache"));
           const room = await addRoom([ada]);
           const [heard, said] = [[] as string[], [] as Promise<unknown>[]];
           for (const last = ada.tokens + 2; ada.tokens < last;) {

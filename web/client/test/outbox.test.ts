@@ -6,7 +6,7 @@ import { it } from "node:test";
 import { suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
-import { maxUploads, partBytes } from "../src/limits.js";
+import { keptRefusals, maxUploads, partBytes } from "../src/limits.js";
 import { fileFrom } from "../src/native.js";
 import { memory, type Attachment, type Said, type Store, type Table } from "../src/node.js";
 import { sqliteStore } from "../src/store.js";
@@ -122,6 +122,14 @@ suite("the outbox", () => node.remove(), () => {
     mock.restore();
     ada.proxy.cut();
     await Promise.all(sent);
+  });
+
+  it("keeps only the last refused edits, and lets none go plain into a sealed room at a retry", async () => {
+    const { chat } = await Client.online(node);
+    const room = await chat.createRoom("room", [], { sealed: true });
+    await Promise.allSettled(Array.from({ length: keptRefusals + 1 }, (_, i) => room.edit(1, `${i}`)));
+    chat.retry(room.refused[0]!.key);
+    assert.deepEqual([room.refused.length, room.refused[0]!.fields.text], [keptRefusals, "1"]);
   });
 
   it("counts what a read mark leaves unread without a connection", async () => {

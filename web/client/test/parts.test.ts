@@ -78,11 +78,11 @@ test("a writer is fenced once a later term has begun", async () => {
 test("the cache drops its oldest messages at 50 MB", async () => {
   const store = memory();
   const writer = new Writer(store, assert.fail);
-  const cache = new MessageCache(store, writer);
+  const cache = new MessageCache(store, writer, { identity: { word: "", devices: [], counter: 0 }, update() {} });
   const text = "x".repeat(16_000); // 32 kB
   const add = (from: number, to: number) => {
     for (let time = from; time < to; ++time)
-      cache.add(said(1, { conversation: `${time}.`, time, text }));
+      cache.add(said(1, { conversation: `${time}.`, time, text }), false);
     return writer.write();
   };
   await add(0, 1500);

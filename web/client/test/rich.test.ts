@@ -213,6 +213,10 @@ suite("richer messages", () => writerChat.close().then(() => node.remove()), () 
     const { seq } = await chat.send("later");
     await becomes(() => chat.info?.read, seq);
     await chat.change({ unread_from: seq });
+    const mention = await bob.chat.with(ada.name).send({ text: "look", mentions: [ada.name] });
+    await becomes(() => chat.info!.mentions, 1);
+    await bob.chat.with(ada.name).recall(mention.seq);
+    await becomes(() => chat.info!.mentions, 0); // The list has asked for the row.
     ada.proxy.goDown();
     await ada.is("offline");
     assert.deepEqual((await ada.chat.list({ unread: true })).map(x => x.info!.unread_from), [seq]);

@@ -12,18 +12,15 @@ import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
 import { memory } from "../store/memory.js";
-import { newIdentity, type Entry, type Identity } from "../store/store.js";
+import { newIdentity, type Entry } from "../store/store.js";
 import { tabStorage } from "../store/tab_storage.js";
 import { Writer } from "../store/writer.js";
 import { Feed } from "../tabs/feed.js";
 import { Tabs } from "../tabs/tabs.js";
-import { throwIfAborted } from "../util/abort.js";
 import { getOrAdd, ignore, within } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
-import {
-  interrupted, noModule, rethrowRetryable, toError, toProblem, type ParleyError, type Problem,
-} from "../wire/errors.js";
+import { noModule, toError, toProblem, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
 import { passes, type ListFilter } from "../wire/list_filter.js";
@@ -36,8 +33,10 @@ import type {
 } from "../wire/types.js";
 import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
+import { fileRequest } from "./file_requests.js";
 import { Outbox } from "./outbox.js";
 import { Permissions } from "./permissions.js";
+import { Profiles } from "./profiles.js";
 import { Uploads } from "./uploads.js";
 
 interface Events {
@@ -105,10 +104,11 @@ export class Chat extends Emitter<Events> {
   declare readonly user: string;
   declare readonly userId: string;
   declare readonly url: string;
+  #profiles = new Profiles(() => this.emit("profiles", undefined));
   /** By name: the people of the cache, and of the answers to this tab. Nodes do not push changes of profiles. */
-  readonly profiles = new Map<string, Profile>();
+  readonly profiles: Map<string, Profile> = this.#profiles.all;
   /** @internal The names of the profiles that the node has given on this connection. */
-  readonly renewed = new Set<string>();
+  readonly renewed = this.#profiles.renewed;
   /** @internal Resolves when the chat has the stored list, outbox, profiles and rights. */
   declare readonly cacheLoaded: Promise<unknown>;
   /** @internal */
@@ -180,7 +180,8 @@ export class Chat extends Emitter<Events> {
     tabs.on("sealed", id => this.conversation(id).markSealed());
     tabs.on("keys", reopen => this.#onKeys(reopen));
     tabs.on("logout", () => void this.#endAsLoggedOut());
-    this.cacheLoaded = Promise.all([this.#loadPeople(), this.#loadList(), this.outbox.load()]);
+    this.cacheLoaded =
+      Promise.all([this.#profiles.load(this.store), this.#loadRights(), this.#loadList(), this.outbox.load()]);
   }
 
   get state(): State {
@@ -323,7 +324,9 @@ export class Chat extends Emitter<Events> {
 
   /** Tries a refused message or revision again. */
   retry(key: string): void {
-    this.outbox.retry(key);
+    const entry = this.outbox.entries.get(key);
+    if (entry)
+      this.conversation(entry.conversation).retry(key, entry.member, entry.fields);
   }
 
   /** Removes a refused message or revision from the outbox. */
@@ -333,22 +336,7 @@ export class Chat extends Emitter<Events> {
 
   /** Uploads a file for a message or an avatar. It resumes after a broken connection. */
   upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef> {
-    return upload(file, async (path, init) => {
-      if (!await this.settled())
-        throw toError({ code: "offline", ...this.state, retryable: this.state.name !== "refused" });
-      // A leading tab of an early release does not understand the question.
-      if (options?.conversation && await this.isSealed(options.conversation).catch(rethrowRetryable))
-        throw notEncrypted("upload");
-      const identity = await this.store.read("identity");
-      const response = await this.#fetch(path, init, identity).catch(async (error: unknown) => {
-        if (!init.signal?.aborted)
-          await this.request("ping", {}); // It fails if the line is down.
-        throw error;
-      });
-      if (response.status === 401)
-        await this.request("doubt", { token: identity[0]?.token }).catch(ignore);
-      return response;
-    }, options);
+    return upload(file, (path, init) => fileRequest(this, path, init, options?.conversation), options);
   }
 
   /**
@@ -391,12 +379,11 @@ export class Chat extends Emitter<Events> {
   async profile(name = this.user): Promise<Profile> {
     const setRights = normalize(name) === this.user ? this.#rights.ask() : undefined;
     const profile = await this.request<Profile>("profile", { name }).catch((error: ParleyError) => {
-      // A confined user gets some profiles only with pages.
-      if (error.code === "unknown_user" && !this.renewed.has(normalize(name)) && this.profiles.delete(normalize(name)))
-        this.emit("profiles", undefined);
+      if (error.code === "unknown_user")
+        this.#profiles.doubt(normalize(name));
       throw error;
     });
-    this.#takeProfiles([profile]);
+    this.#profiles.take([profile]);
     setRights?.(profile.can);
     return profile;
   }
@@ -485,7 +472,7 @@ export class Chat extends Emitter<Events> {
       throw notEncrypted(member);
     const answer = await this.#tabs.request<T & { people?: Profile[] }>(isSealed ? "sealing" : member,
       isSealed ? { method: member, values: [plainFor, fields] } : fields);
-    this.#takeProfiles(answer?.people ?? [], fields);
+    this.#profiles.take(answer?.people ?? [], fields);
     return answer;
   }
 
@@ -539,46 +526,10 @@ export class Chat extends Emitter<Events> {
     return ended;
   }
 
-  /** A request ends with the chat's connection, because after a change of network it might hang for good. */
-  async #fetch(path: string, init: RequestInit, [identity]: Identity[]): Promise<Response> {
-    throwIfAborted(init.signal ?? undefined);
-    const controller = new AbortController();
-    const abort = () => controller.abort();
-    const stop = this.#tabs.on("state", ({ name }) => name === "online" || abort());
-    init.signal?.addEventListener("abort", abort);
-    try {
-      return await fetch(`${this.state.url ?? this.url}/v1/${path}`, {
-        ...init, signal: controller.signal,
-        headers: { ...init.headers, Authorization: `Bearer ${this.user}~${identity?.token}` },
-      });
-    } catch (error) {
-      throw controller.signal.aborted ? interrupted() : error;
-    } finally {
-      stop();
-      init.signal?.removeEventListener("abort", abort);
-    }
-  }
-
-  #takeProfiles(profiles: Profile[], asked: Extras = {}): void {
-    let isNews = false;
-    for (const profile of profiles) {
-      const known = this.profiles.get(profile.name);
-      const data = !asked.with?.includes("data") && known?.data;
-      isNews ||= known?.display_name !== profile.display_name || known.avatar !== profile.avatar;
-      this.profiles.set(profile.name, { ...data && { data }, ...profile });
-      this.renewed.add(profile.name);
-    }
-    if (isNews)
-      this.emit("profiles", undefined);
-  }
-
-  async #loadPeople(): Promise<void> {
-    const [people, [identity]] = await Promise.all([this.store.read("people"), this.store.read("identity")]);
-    people.forEach(([profile]) => getOrAdd(this.profiles, profile.name, () => profile));
-    this.#rights.assume(identity?.rights);
+  async #loadRights(): Promise<void> {
+    this.#rights.assume((await this.store.read("identity"))[0]?.rights);
     if (this.state.name === "online")
       this.#renewRights();
-    this.emit("profiles", undefined);
   }
 
   // -- events of the device ----------------------------------------------------------------------

@@ -5,11 +5,11 @@ import { inSendingOrder } from "../device/outgoing.js";
 import { hasContent } from "../device/sender.js";
 import type { NamedBlob } from "../files/source.js";
 import type { Attachment, UploadOptions } from "../files/upload.js";
-import { listRetryAfter, maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
+import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import { describe } from "../store/copies.js";
 import type { Entry } from "../store/store.js";
 import { throwIfAborted } from "../util/abort.js";
-import { delay, ignore } from "../util/basics.js";
+import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { noModule, rethrowRetryable, toProblem, type ParleyError } from "../wire/errors.js";
 import { normalize, userId } from "../wire/ids.js";
@@ -444,6 +444,11 @@ export class Conversation extends Emitter<ConversationEvents> {
     return (this.#views = this.#views.filter(x => x.deref())).map(x => x.deref()!);
   }
 
+  /** @internal The conversation may have been sealed since the refusal. */
+  retry(key: string, member: Entry["member"], fields: Entry["fields"]): void {
+    this.#chat.outbox.retry(key, this.#draftOf(member, fields));
+  }
+
   /** @internal Its part of the outbox. */
   entries(): Entry[] {
     return inSendingOrder([...this.#chat.outbox.entries.values()].filter(entry => entry.conversation === this.id));
@@ -631,18 +636,8 @@ export class Conversation extends Emitter<ConversationEvents> {
   async #read(seq: number | undefined): Promise<void> {
     if (seq === undefined || !Number.isSafeInteger(seq))
       return void await this.#request("read", { seq: seq ?? 2 ** 50 });
-    if (seq < 0 || (seq <= (this.info?.read ?? 0) && !this.info?.unread_from))
-      return;
-    const isStored = this.#chat.outbox.markRead(this.id, seq);
-    // The device sends a stored mark by itself, and answers a request that only asks once that is done.
-    for (let asked = this.#chat.state.name === "online" || !await isStored ? seq : 0; ; asked = 0)
-      try {
-        return void await this.#request("read", { seq: asked });
-      } catch (error) {
-        if (!(error as ParleyError).retryable || !await isStored)
-          throw error;
-        await delay(listRetryAfter);
-      }
+    if (seq > (this.info?.read ?? 0) || (seq >= 0 && this.info?.unread_from))
+      await this.#chat.outbox.markRead(this.id, seq);
   }
 
   #showTally(seq: number, tally: Tally): Tally {
@@ -665,14 +660,18 @@ export class Conversation extends Emitter<ConversationEvents> {
       fields = { ...fields, forwarded: undefined };
     if (member === "send")
       this.views().forEach(view => view.stay());
+    return this.#chat.outbox.add(this.#draftOf(member, fields), files, handling);
+  }
+
+  #draftOf(member: Entry["member"], fields: Entry["fields"]): Omit<Entry, "key" | "time"> {
     const { sealing } = this.#chat;
     const plain = this.sealed && plainField(fields); // A leading tab of an earlier release would drop the field.
-    return this.#chat.outbox.add({
+    return {
       conversation: this.id, peer: this.peer, member, fields,
       ...sealing && (this.sealed || !this.info) && { guarded: true },
       ...!sealing && this.sealed && hasContent({ member, fields }) && { refused: noModule },
       ...plain && { refused: toProblem(notEncrypted(plain)) },
-    }, files, handling);
+    };
   }
 
   /** Without the module, the upload asks the node. It waits for a connection as long as that takes. */

@@ -3,14 +3,15 @@
 import type { Phase } from "../device/contract.js";
 import { hasContent } from "../device/sender.js";
 import type { Attachment, Progress } from "../files/upload.js";
+import { keptRefusals, listRetryAfter } from "../limits.js";
 import { sweepCopies } from "../store/copies.js";
 import type { FallbackStore } from "../store/fallback.js";
-import { readOutbox, tableOf, type Entry } from "../store/store.js";
+import { readOutbox, tableOf, type Change, type Entry } from "../store/store.js";
 import type { Tabs } from "../tabs/tabs.js";
 import { reasonOf } from "../util/abort.js";
-import { ignore, randomId } from "../util/basics.js";
+import { delay, ignore, randomId } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { fileProblem, toError, type Problem } from "../wire/errors.js";
+import { fileProblem, toError, type ParleyError, type Problem } from "../wire/errors.js";
 import { storedOf } from "../wire/messages.js";
 import type { Stored } from "../wire/types.js";
 import type { Prepare, Uploads } from "./uploads.js";
@@ -89,11 +90,18 @@ export class Outbox extends Emitter<{ change: Entry }> {
     return result;
   }
 
-  /** The leading tab stores the mark, and shows it in the list. False: it has not done that. */
-  markRead(conversation: string, seq: number): Promise<boolean> {
+  /** Resolves when the node has the mark. The leading tab stores and repeats it, unless it is of an earlier release. */
+  async markRead(conversation: string, seq: number): Promise<unknown> {
     const isStored = this.#tabs.request<boolean>("mark_read", { conversation, seq }).catch(() => false);
     this.#include(isStored);
-    return isStored;
+    for (let sends = this.#tabs.state.name === "online" || !await isStored; ; sends = false)
+      try {
+        return await this.#tabs.request(sends ? "read" : "await_mark", { conversation, seq });
+      } catch (error) {
+        if (!(error as ParleyError).retryable || !await isStored)
+          throw error;
+        await delay(listRetryAfter);
+      }
   }
 
   drop(key: string): void {
@@ -113,15 +121,14 @@ export class Outbox extends Emitter<{ change: Entry }> {
     return cancelled || isRefused;
   }
 
-  /** Gives a refused entry a new counter. `fields` replace its own. */
-  retry(key: string, fields?: Entry["fields"]): void {
+  /** Replaces a refused entry by one that has its key and its files, and gets a new counter. */
+  retry(key: string, draft: Omit<Entry, "key" | "time">): void {
     const before = this.entries.get(key);
     const held = this.#uploads.held.get(key);
     if (!before?.refused || this.#closed)
       return;
-    const { conversation, member, peer, time, guarded, files } = before;
-    const entry = { key, conversation, member, peer, time, guarded, files, fields: fields ?? before.fields };
-    this.#write(entry);
+    const entry = { ...draft, key, peer: before.peer, time: before.time, files: before.files };
+    this.#write(entry, [tableOf(before), key]);
     this.#set(entry);
     held?.ready.catch(() => this.#hold(key, held.originals, held.prepare));
   }
@@ -164,8 +171,9 @@ export class Outbox extends Emitter<{ change: Entry }> {
     this.#work = Promise.all([this.#work, work.catch(ignore)]).then(ignore);
   }
 
-  #write(entry: Entry): void {
-    this.#saved = this.#store.save([[tableOf(entry), entry.key, entry]]).then(() => this.#tabs.broadcast("outbox"));
+  #write(entry: Entry, ...first: Change[]): void {
+    this.#saved = this.#store.save([...first, [tableOf(entry), entry.key, entry]])
+      .then(() => this.#tabs.broadcast("outbox"));
   }
 
   #hold(key: string, files: Attachment[], prepare?: Prepare): void {
@@ -188,6 +196,9 @@ export class Outbox extends Emitter<{ change: Entry }> {
       const { code } = entry.refused;
       if (code === "unchanged" || (code === "unknown_message" && !hasContent(entry))) // Nothing is lost with it.
         return this.drop(entry.key);
+      if (caller && entry.member === "revise")
+        [...this.entries.values()].filter(x => x.refused && x.member === "revise").slice(0, -keptRefusals)
+          .forEach(x => this.drop(x.key));
     } else if (entry.files === "waiting" && this.#tabs.hasEarlierLeader) {
       this.#tabs.takeLead();
     }

@@ -68,23 +68,25 @@ export class ConversationList {
     }
   }
 
-  /** Shows a read mark that the node does not have yet. The count stays if the cache does not reach back to it. */
+  /** Shows a read mark that the node does not have yet. The cache must have all records on one side of it. */
   markRead(id: string, seq: number, cached: Message[]): void {
     const row = this.#rows.get(id);
     if (!row)
       return;
-    const later = cached.filter(x => x.seq > seq && x.type === "message" && !x.apart);
-    const unread = seq >= row.head || cached.some(x => x.seq <= seq) ? Math.min(row.unread, later.length) : row.unread;
-    this.#set({
-      ...row, unread, mentions: Math.min(row.mentions, unread), unread_from: undefined,
-      read: Math.max(row.read, Math.min(seq, row.head)),
-    });
+    const read = Math.max(row.read, Math.min(seq, row.head));
+    const count = (after: number, upTo: number) => {
+      const records = cached.filter(x => after < x.seq && x.seq <= upTo);
+      return records.length < upTo - after ? undefined : records.filter(x => x.type === "message" && !x.apart).length;
+    };
+    const unread = count(read, row.head) ?? row.unread - (count(row.read, read) ?? Infinity);
+    if (unread >= 0)
+      this.#set({ ...row, read, unread, mentions: Math.min(row.mentions, unread), unread_from: undefined });
   }
 
-  /** Takes back as much of a read mark as the node has refused. */
-  limitRead(id: string, read: number): void {
+  /** Takes back as much of a read mark as the node has refused, unless an own message has passed it. */
+  limitRead(id: string, mark: number, read: number): void {
     const row = this.#rows.get(id);
-    if (row && row.read > read) {
+    if (row && row.read > read && row.read <= mark) {
       this.#stale.add(id);
       this.#set({ ...row, read });
     }
@@ -209,9 +211,11 @@ export class ConversationList {
       this.#set({ ...row, head: seq });
   }
 
-  /** The read cursor never moves back, so this only asks. The answer comes to `update`. */
+  /** Neither request changes anything, but any `read` would clear `unread_from`. The answer comes to `update`. */
   #request(conversation: string): void {
-    this.#session.request("read", { conversation, seq: 0 })
+    const unread_from = this.#rows.get(conversation)?.unread_from;
+    (unread_from ? this.#session.request("change_conversation", { conversation, unread_from })
+      : this.#session.request("read", { conversation, seq: 0 }))
       .catch((error: { retryable: boolean }) => error.retryable || this.#stale.delete(conversation));
   }
 

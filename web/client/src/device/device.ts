@@ -108,6 +108,8 @@ export class Device {
     if (member === "mark_read")
       return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation))
         .then(() => this.#writer.write());
+    if (member === "await_mark")
+      return this.#marks.send(conversation);
     const marking = member === "read" && this.#marks.send(conversation, seq);
     if (marking)
       return marking;

@@ -37,7 +37,7 @@ export class ReadMarks {
         const { [conversation]: highest, ...marks } = this.#session.identity.marks ?? {};
         if (highest === seq) {
           this.#session.update({ marks });
-          this.#list.limitRead(conversation, row?.read ?? 0);
+          this.#list.limitRead(conversation, seq, row?.read ?? 0);
         }
       }, ignore).then(() => this.#inFlight.get(conversation)?.[1] === answer && this.#inFlight.delete(conversation));
     }

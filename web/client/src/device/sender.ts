@@ -144,7 +144,6 @@ export class Sender {
     this.pump();
   }
 
-  /** An upload waits for a connection by itself, so its failure is final. */
   async #uploadFiles(entry: Entry): Promise<void> {
     const { key, conversation, fields } = entry;
     const controller = new AbortController();
@@ -152,7 +151,9 @@ export class Sender {
     this.#uploading.set(entry, controller);
     const files = await this.#upload(key, await this.#sealed.check(conversation) ? undefined : conversation,
       { signal: controller.signal, onPrepare: report("preparing"), onProgress: report("uploading") })
-      .catch((thrown: unknown) => Promise.reject(toError(fileProblem(thrown))));
+      .catch((thrown: unknown) => Promise.reject(toError({
+        ...fileProblem(thrown), ...(thrown as Problem)?.code === "retry" && { retryable: true, retry_after_ms: 1000 },
+      })));
     this.#move(entry,
       { files: "uploaded", fields: { ...fields, ...fields.file ? { file: files[0] } : { attachments: files } } });
   }

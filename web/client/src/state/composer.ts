@@ -178,7 +178,8 @@ export class Composer extends Observable {
     if (editing && !editing.waiting)
       return this.#save(editing, content);
     if (editing?.waiting?.progress !== undefined) { // Only its entry has the files.
-      chat.outbox.retry(editing.key, asStored({ ...content, attachments: editing.attachments ?? [editing.file!] }));
+      conversation.retry(editing.key, "send",
+        asStored({ ...content, attachments: editing.attachments ?? [editing.file!] }));
       return this.clear();
     }
     if (editing?.waiting) // It was refused, and goes out as a new message.
