@@ -33,6 +33,8 @@ final class ConversationList: Live {
     private weak var cache: Cache?
     private let outbox: Outbox
     private var rows: [String: Conversation]
+    /// The last result of `items`, because most frames change nothing of it.
+    private var shown: (items: [ListRow], people: Int, marks: [String: Int])?
     private var doubted: [String: Int] = [:]  // The rows to ask for, with their lowest heads.
     private let changes = Doubt()
 
@@ -54,12 +56,15 @@ final class ConversationList: Live {
 
     /// Returns the rows as they will be once the node has the read `marks`.
     func items(_ marks: [String: Int]) -> [ListRow] {
+        let people = cache?.people.version ?? 0
+        if let shown, shown.people == people, shown.marks == marks { return shown.items }
         expire()
-        return rows.filter { !$1.hidden }.map { (rank: ($1.pinned ? 1 : 0, $1.active, $0), row: $1) }
-            .sorted { $0.rank > $1.rank }
-            .map { _, row in
-                named(marks[row.conversation].map { read(row, upTo: $0).with(["unread_from": nil]) } ?? row)
-            }
+        let ranked = rows.filter { !$1.hidden }.map { (rank: ($1.pinned ? 1 : 0, $1.active, $0), row: $1) }
+        let items = ranked.sorted { $0.rank > $1.rank }.map { _, row in
+            named(marks[row.conversation].map { read(row, upTo: $0).with(["unread_from": nil]) } ?? row)
+        }
+        shown = (items, people, marks)
+        return items
     }
 
     func expire() {
@@ -76,7 +81,7 @@ final class ConversationList: Live {
         }
     }
 
-    func clear() { (rows, doubted) = ([:], [:]) }
+    func clear() { (rows, doubted, shown) = ([:], [:], nil) }
 
     func receive(_ frame: ServerFrame) {
         if frame.session != nil || frame.hidden != nil { changes.raise() }
@@ -139,11 +144,12 @@ final class ConversationList: Live {
 
     private func put(_ row: Conversation) {
         if rows.updateValue(row, forKey: row.conversation) == row { return }
+        shown = nil
         stored.put(Key.cachedRow + row.conversation, row.lastSeq > 0 ? row.with(["last": nil]) : row)
     }
 
     private func remove(_ id: String) {
-        rows[id] = nil
+        (rows[id], shown) = (nil, nil)
         stored.delete(Key.cachedRow + id)
         cache?.remove(id)
     }

@@ -11,9 +11,12 @@ private func isUserName(_ name: String) -> Bool {
 /// Keeps profiles, and renews each once on a connection on which it is shown.
 @ChatActor
 final class People: Live {
+    /// Rises when `show` may give or ask something new.
+    private(set) var version = 0
+
     private let session: Session
     private let rows: Rows
-    private var profiles: [String: Profile]
+    private var profiles: [String: Profile] { didSet { version += 1 } }
     private var shown: Set<String> = []  // On this connection.
     private var wanted: [String: (id: String, seq: Int)] = [:]  // With a record that names each user, or with 0.
 
@@ -38,7 +41,7 @@ final class People: Live {
     func clear() { (profiles, shown) = ([:], []) }
 
     func receive(_ frame: ServerFrame) {
-        if frame.session != nil { shown = [] }
+        if frame.session != nil { (shown, version) = ([], version + 1) }
         if let profile = frame.profile, profiles[profile.name] != nil { put(profile) }
     }
 
