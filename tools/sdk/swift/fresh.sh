@@ -34,12 +34,17 @@ node=$!
 exec 3>input 4<output
 read -r line <&4
 
-field() { python3 -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1]])' "$1"; }
-url=$(echo "$line" | field url)
-for user in bob ada; do
-  token=$(curl --silent --show-error --fail --oauth2-bearer "$(echo "$line" | field api_key)" \
-    --json '{}' "$url/v1/users/@$user/sessions" | field token)
-done
+login=$(python3 - "$line" <<'END'
+import json, sys
+from urllib.request import Request, urlopen
+node = json.loads(sys.argv[1])
+headers = {"Authorization": "Bearer " + node["api_key"], "Content-Type": "application/json"}
+for user in "bob", "ada":
+    device = json.load(urlopen(Request(f"{node['url']}/v1/users/@{user}/sessions", b"{}", headers)))
+print(node["url"], device["token"])
+END
+)
+url=${login% *} token=${login#* }
 
 shows() {
   timeout "${PARLEY_TIMEOUT:-120}" "$here/toolchain.sh" app/.build/debug/App "$url" "$token" "$@" ||
