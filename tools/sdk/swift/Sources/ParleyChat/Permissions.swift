@@ -2,7 +2,7 @@ extension ServerFrame {
     /// Tells whether the members of a conversation, or what they may do, must be read again.
     func mayChangeMembers(of id: String?) -> Bool {
         if let can { return can.conversation == nil || can.conversation == id }
-        if let event = message?.event { return event.aside == nil && event.conversation == id }
+        if let event = message?.event { return event.target == nil && event.conversation == id }
         if let change { return change.room == id }
         if let conversation { return conversation.next != nil && conversation.conversation == id }
         return session != nil || conversations?.tooOld == true
