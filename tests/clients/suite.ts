@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { startJwtNode } from "../../web/test/users.js";
 import { Adapters } from "./adapter.js";
-import { readTable, rowOf } from "./feature_table.js";
+import { columnOf, readColumn } from "./feature_table.js";
 import { libraries } from "./libraries.js";
 import { play } from "./scenario.js";
 import { scenarios } from "./scenarios/all.js";
@@ -32,7 +32,7 @@ export function testLibrary(library: string): void {
         return t.test(`${scenario.rule}: ${scenario.claim}`, { skip }, () => play(scenario, node, adapters));
       }),
       library in libraries && !rules && t.test("the table of features has what the adapter declares", () =>
-        assert.ok(readTable().includes(rowOf(adapter)), "run tests/clients/run.sh features")),
+        assert.deepEqual(readColumn(adapter.name), columnOf(adapter), "run tests/clients/run.sh features")),
     ]);
   });
 }

@@ -94,20 +94,25 @@ delays() {
 }
 
 sdks() {
-  libraries=javascript,native,python,kotlin
+  libraries=javascript,native,python,kotlin,dart,swift
   tools/sdk/python/install.sh
-  tools/sdk/kotlin/install.sh
   echo "campaign: $exports mutated exports for each converter, from seed $PARLEY_FIRST_SEED on"
   PARLEY_SEEDS=$exports tools/sdk/python/test.sh tests/test_convert_input.py -k mutated
-  echo "campaign: the tests of the library for Kotlin"
-  tools/sdk/kotlin/test.sh
+  for folder in tools/sdk/kotlin tools/sdk/dart tools/sdk/swift web/native; do
+    echo "campaign: the tests of $folder"
+    $folder/install.sh
+    [ ! -e $folder/lint.sh ] || $folder/lint.sh # Plain ./check has the linter for Kotlin.
+    $folder/test.sh
+  done
+  echo "campaign: the library for Kotlin under Robolectric, D8 and R8"
+  tools/sdk/kotlin/android/test.sh
   echo "campaign: all scenarios for $libraries,cpp"
   PARLEY_LONG=yes tests/clients/run.sh $libraries,cpp
   echo "campaign: $cuts cuts for $libraries in one room"
   PARLEY_CUTS=$cuts tests/clients/run.sh $libraries trial
   echo "campaign: fresh installations of the last commit"
   web/test/run.sh client/test/fresh.ts
-  tools/sdk/fresh.sh
+  for script in tools/sdk/fresh.sh tools/sdk/*/fresh.sh; do "$script"; done
   echo "campaign: a Next.js app, built from the packed library"
   web/test/run.sh client/test/next.ts
 }

@@ -215,8 +215,9 @@ export const cache: Scenario[] = [{
 }, {
   rule: "K7", claim: "a device that is revoked drops its cache", needs: "cache",
   async run(stage) {
-    const { ada } = stage;
+    const { ada, proxy } = stage;
     await roomWithPins(stage);
+    proxy.rewrite("> login", login => login.jwt &&= "not.the.owner"); // The frame `closing` may be lost.
     await ada.user.revokeDevices();
     await becomes(() => ada.state?.name, "refused");
     assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
