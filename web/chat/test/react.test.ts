@@ -20,7 +20,7 @@ mkdirSync(join(folder, "node_modules"));
 for (const name of ["react", "react-dom"])
   symlinkSync(resolve("node_modules", name), join(folder, "node_modules", name));
 // The package is built in a copy, because the test of the package builds client/dist at the same time.
-for (const path of ["client/package.json", "client/tsconfig.json", "client/src", "chat", "vendor"])
+for (const path of ["client/package.json", "client/tsconfig.json", "client/src", "chat", "native/src", "vendor"])
   cpSync(path, join(folder, path), { recursive: true });
 symlinkSync(join(folder, "client"), join(folder, "node_modules/parley-chat"));
 execFileSync(process.execPath, ["--input-type=module", "--eval",
