@@ -203,6 +203,23 @@ export const cache: Scenario[] = [{
     assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
   },
 }, {
+  rule: "K6", claim: "after a restore, waiting revisions do not change the message that has their seq now",
+  needs: "cache", ownNode: true,
+  async run({ ada, bob, node }) {
+    await node.backUp();
+    const { conversation: to, seq } = await ada.send(bob, "lost");
+    await ada.goOffline();
+    await ada.enqueue("edit", { to, seq, text: "edited" });
+    await ada.enqueue("react", { to, seq, reaction: "yes" });
+    await ada.reopen();
+    await node.restore();
+    await write(ada.user, bob, "from the tablet");
+    await ada.goOnline();
+    await ada.send(bob, "last");
+    assert.deepEqual(await bob.textsWith(ada), ["from the tablet", "last"]);
+    await becomes(async () => (await ada.call("refused", { to })).messages.map(x => x.code), ["restored", "restored"]);
+  },
+}, {
   rule: "K7", claim: "a logout leaves nothing of cache and outbox on the disk", needs: "cache",
   async run(stage) {
     const { ada } = stage;

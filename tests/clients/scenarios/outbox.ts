@@ -82,6 +82,21 @@ export const outbox: Scenario[] = [{
     await ada.sees(to, contentOf, expected);
   },
 }, {
+  rule: "O2", claim: "the list shows a waiting message, also of a chat that does not exist yet", needs: "outbox",
+  async run(stage) {
+    const { ada, bob } = stage;
+    const lastTexts = async () => (await ada.list()).map(x => x.last?.text);
+    const to = await chatOfTwo(stage);
+    await write(bob, await createRoom(bob, [ada]), "in a room");
+    await becomes(lastTexts, ["in a room", "theirs"]);
+    await ada.goOffline();
+    await ada.queue(to, "waiting");
+    await becomes(lastTexts, ["waiting", "in a room"]);
+    await ada.queue(ada.user, "a first note");
+    await ada.reopen();
+    await becomes(lastTexts, ["a first note", "waiting", "in a room"]);
+  },
+}, {
   rule: "O3", claim: "an upload holds back its conversation, but no other and no read mark", needs: "outbox",
   async run(stage) {
     const { ada, proxy, bob } = stage;

@@ -85,6 +85,7 @@ export const windows: Scenario[] = [{
     await ada.queue(to, "own outside");
     const own = await ada.enqueue("send", { to, text: "own", thread });
     await becomes(replies, ["first", "second", "own"]);
+    await ada.sees(to, x => x.messages.find(y => y.seq === thread)?.replies, 3);
     await ada.goOnline();
     await own.done;
     await ada.sees(to, x => x.messages.find(y => y.seq === thread)?.replies, 3);
