@@ -106,7 +106,7 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
       return {
         conversations: conversations.map(row => ({
           conversation: row.id, title: stateOf(chat).people.titleOf(row), unread: row.unread,
-          mentions: row.info!.mentions, last: row.last,
+          mentions: row.info!.mentions, last: row.latest,
         })),
       };
     },

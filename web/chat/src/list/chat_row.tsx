@@ -19,8 +19,8 @@ const previewLength = 120;
 export function ChatRow({ conversation, isOpen, isTabStop }:
   { conversation: Conversation; isOpen: boolean; isTabStop: boolean }) {
   const session = useSession();
-  const { pinned, active, unread, unread_from, mentions } = conversation.info!;
-  const { last } = conversation;
+  const { pinned, unread, unread_from, mentions } = conversation.info!;
+  const { latest: last, active } = conversation;
   const isOwn = last?.type === "message" && last.sender === session.chat.user && last.seq > 0;
   const { by = "", text, medium } = lastLine(session, conversation);
   const muted = isMuted(conversation.info);
@@ -64,7 +64,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
 }
 
 /** The author stands apart from the text, because each has its own direction. */
-function lastLine({ chat, people }: Session, { last, peer }: Conversation) {
+function lastLine({ chat, people }: Session, { latest: last, peer }: Conversation) {
   if (!last)
     return { text: "" };
   if (!peer && last.type === "message" && people.isBlocked(last.sender))

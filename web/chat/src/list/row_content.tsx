@@ -11,7 +11,8 @@ export function RowContent({ conversation, selected, preview, children }:
   { conversation: Conversation; selected: boolean; preview: string; children: ComponentChildren }) {
   const session = useSession();
   const data = useRoomData(conversation, "row");
-  const { pinned, active, unread, mentions } = conversation.info!;
+  const { pinned, unread, mentions } = conversation.info!;
+  const { active } = conversation;
   const fields = () => ({
     conversation, selected, preview, data, unread, mentions, pinned: !!pinned, muted: isMuted(conversation.info),
     title: session.titleOf(conversation), time: active > 0 ? shortTime(active) : "",

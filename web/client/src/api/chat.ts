@@ -163,7 +163,11 @@ export class Chat extends Emitter<Events> {
       new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal, uploads.upload);
     this.sealing = options.sealing;
     this.outbox = new Outbox(this.store, tabs, uploads, !!options.sealing);
-    this.outbox.on("change", entry => this.conversation(entry.conversation).changed());
+    this.outbox.on("change", entry => {
+      const conversation = this.conversation(entry.conversation);
+      conversation.peer ??= entry.peer;
+      conversation.changed();
+    });
     this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
       (message, own) => this.#onMessage(message, !own));
     tabs.on("state", state => this.#onState(state));
@@ -536,7 +540,7 @@ export class Chat extends Emitter<Events> {
 
   /** Rows that an event brings during the read are newer than the stored ones. */
   async #loadList(): Promise<ConversationInfo[]> {
-    const before = new Set([...this.#conversations.values()].map(x => x.info));
+    const before = new Set([...this.#conversations.values()].map(x => x.row));
     const [rows, [identity]] = await Promise.all([this.store.read("list"), this.store.read("identity")]);
     this.#resets ??= identity?.resets ?? 0;
     if (identity?.skew) // A tab that was not there during the login has missed the event.
@@ -544,7 +548,7 @@ export class Chat extends Emitter<Events> {
     identity?.sealed?.forEach(id => this.conversation(id).markSealed());
     for (const row of rows) {
       const conversation = this.conversation(row.conversation);
-      const { info } = conversation;
+      const info = conversation.row;
       if (!info || (before.has(info) && row.head + row.read > info.head + info.read))
         conversation.update(row);
     }

@@ -26,6 +26,10 @@ export class Clock {
     return Date.now() * 1000 + (this.#skew ?? 0);
   }
 
+  get skew(): number {
+    return this.#skew ?? 0;
+  }
+
   setSkew(skew: number): void {
     this.#skew = skew;
   }

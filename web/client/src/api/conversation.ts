@@ -2,7 +2,7 @@
 
 import { toBase64 } from "../capnp/base64.js";
 import { inSendingOrder } from "../device/outgoing.js";
-import { hasContent } from "../device/sender.js";
+import { hasContent, messageOf } from "../device/sender.js";
 import type { NamedBlob } from "../files/source.js";
 import type { Attachment, UploadOptions } from "../files/upload.js";
 import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
@@ -60,8 +60,8 @@ const toContent = (what: string | Content): Content => typeof what === "string" 
 const countsAsReading = (x: Message) => x.type !== "event" && !x.aside && !x.apart;
 
 export class Conversation extends Emitter<ConversationEvents> {
-  /** Its row of the list, once that is known. */
-  declare info: ConversationInfo | undefined;
+  /** @internal The row that the node has given. */
+  declare row: ConversationInfo | undefined;
   /** The other user of a direct chat; `(deleted)` when that account is gone. */
   declare peer: string | undefined;
   /** Whether its messages are encrypted end to end. It never becomes false again. */
@@ -93,21 +93,41 @@ export class Conversation extends Emitter<ConversationEvents> {
     this.#data = new RoomData(chat, id, () => this.#announce());
   }
 
+  /** Its row of the list, once that is known. A direct chat has an empty one while its first message waits. */
+  get info(): ConversationInfo | undefined {
+    return this.row ?? (this.peer && this.#waiting ? {
+      conversation: this.id, kind: "direct", title: this.peer, head: 0, read: 0, unread: 0, first_seq: 1, last_seq: 0,
+      mentions: 0, active: 0, pinned: false, muted_until: 0, hidden: false,
+    } : undefined);
+  }
+
+  /** The message that a list shows: the newest one of the outbox, whose `seq` is 0, or else `last`. */
+  get latest(): Message | undefined {
+    const entry = this.#waiting;
+    return entry ? messageOf(entry, { sender: this.#chat.user, sender_id: this.#chat.userId }) : this.last;
+  }
+
+  /** The time by which a list is ordered. It counts the messages of the outbox. */
+  get active(): number {
+    const entry = this.#waiting;
+    return Math.max(this.row?.active ?? 0, entry ? entry.time + this.#chat.clock.skew : 0);
+  }
+
   get title(): string {
-    return this.info?.title ?? this.peer ?? "";
+    return this.row?.title ?? this.peer ?? "";
   }
 
   get unread(): number {
-    return this.info?.unread ?? 0;
+    return this.row?.unread ?? 0;
   }
 
   get last(): Message | undefined {
-    const last = this.info?.last;
+    const last = this.row?.last;
     return last && atTime(last, this.#chat.clock.now()); // The timers of a hidden page are late.
   }
 
   get tags(): string[] {
-    return this.info?.tags ?? [];
+    return this.row?.tags ?? [];
   }
 
   /** The user's permissions here. They load with a view, and stay current while there is one. It needs `policy`. */
@@ -228,7 +248,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   }
 
   /** Marks everything as read, or everything up to a message. Resolves when the node has that; nobody need wait. */
-  read(seq = this.info?.head): Promise<void> {
+  read(seq = this.row?.head): Promise<void> {
     const done = this.#read(seq);
     done.catch(ignore);
     return done;
@@ -358,8 +378,10 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** The pinned messages that the user may see, oldest first. Without a connection they come from the cache. */
   async pins(): Promise<Message[]> {
-    const cached = this.#chat.state.name === "online" ? [] : await this.cachedPins();
-    return cached[0] && !await this.#chat.settledSoon() ? cached : allPins(fields => this.#request("history", fields));
+    const chat = this.#chat;
+    const isOnline = chat.state.name === "online"
+      || await ((await chat.store.read("details", this.id))[0] ? chat.settledSoon() : chat.settled());
+    return isOnline ? allPins(fields => this.#request("history", fields)) : this.cachedPins();
   }
 
   members(which: MemberList = "members", extras?: Extras): Promise<Member[]> {
@@ -485,7 +507,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     this.sealed ||= !!info.sealed;
     const { clock } = this.#chat;
     const last = info.last && marked(atTime(info.last, clock.now()), this.sealed);
-    this.info = last === info.last ? info : { ...info, last };
+    this.row = last === info.last ? info : { ...info, last };
     clock.ringAt(expiryOf(last));
     if (info.kind === "direct")
       this.peer = info.title;
@@ -496,9 +518,9 @@ export class Conversation extends Emitter<ConversationEvents> {
   expire(): void {
     const { clock } = this.#chat;
     this.views().forEach(view => view.expire());
-    if (expiryOf(this.info?.last) <= clock.now())
-      this.update(this.info!);
-    clock.ringAt(expiryOf(this.info?.last));
+    if (expiryOf(this.row?.last) <= clock.now())
+      this.update(this.row!);
+    clock.ringAt(expiryOf(this.row?.last));
   }
 
   /** @internal */
@@ -517,7 +539,7 @@ export class Conversation extends Emitter<ConversationEvents> {
 
   /** @internal Drops all that the node has given. It emits no `change`, whose listeners expect a row. */
   forget(): void {
-    this.info = undefined;
+    this.row = undefined;
     this.receipts.clear();
     this.live.clear();
     this.#data.forget();
@@ -622,6 +644,10 @@ export class Conversation extends Emitter<ConversationEvents> {
     return (await this.#request("history", { from: seq, to: seq, shared: true })).messages[0];
   }
 
+  get #waiting(): Entry | undefined {
+    return this.entries().filter(entry => entry.member === "send" && !entry.refused).at(-1);
+  }
+
   /** A direct chat that does not exist yet has to be named by its user. */
   get #address(): string {
     return this.peer ? `@${this.peer}` : this.id;
@@ -636,7 +662,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   async #read(seq: number | undefined): Promise<void> {
     if (seq === undefined || !Number.isSafeInteger(seq))
       return void await this.#request("read", { seq: seq ?? 2 ** 50 });
-    if (seq > (this.info?.read ?? 0) || (seq >= 0 && this.info?.unread_from))
+    if (seq > (this.row?.read ?? 0) || (seq >= 0 && this.row?.unread_from))
       await this.#chat.outbox.markRead(this.id, seq);
   }
 
@@ -668,7 +694,7 @@ export class Conversation extends Emitter<ConversationEvents> {
     const plain = this.sealed && plainField(fields); // A leading tab of an earlier release would drop the field.
     return {
       conversation: this.id, peer: this.peer, member, fields,
-      ...sealing && (this.sealed || !this.info) && { guarded: true },
+      ...sealing && (this.sealed || !this.row) && { guarded: true },
       ...!sealing && this.sealed && hasContent({ member, fields }) && { refused: noModule },
       ...plain && { refused: toProblem(notEncrypted(plain)) },
     };

@@ -125,7 +125,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
   retry(key: string, draft: Omit<Entry, "key" | "time">): void {
     const before = this.entries.get(key);
     const held = this.#uploads.held.get(key);
-    if (!before?.refused || this.#closed)
+    if (!before?.refused || before.refused.code === "restored" || this.#closed)
       return;
     const entry = { ...draft, key, peer: before.peer, time: before.time, files: before.files };
     this.#write(entry, [tableOf(before), key]);

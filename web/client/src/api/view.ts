@@ -541,6 +541,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       const { key, refused, delayed, fields } = entry;
       const [phase, fraction] = this.#chat.outbox.progress.get(key) ?? [];
       const upload = entry.files === "waiting" && { progress: phase === "uploading" ? fraction : 0 };
+      const root = fields.thread && !refused ? rows.findIndex(row => row.seq === fields.thread) : -1;
+      if (root >= 0 && entry.member === "send")
+        rows[root] = { ...rows[root], replies: ((rows[root] as Said).replies ?? 0) + 1 } as Shown;
       if (entry.member === "revise")
         rows.forEach((row, at) => row.seq && row.seq === fields.target && (rows[at] = withEntry(row, entry)));
       else if (this.atEnd && (this.#thread ? fields.thread === this.#thread

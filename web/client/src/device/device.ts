@@ -171,12 +171,16 @@ export class Device {
     const [session, list, cache] = [this.session, this.#list, this.#cache];
     const keepsPeople = this.#store.keeps("people");
     if (!session.features.includes("changes") || (list.isEmpty && !keepsPeople))
-      return list.reload();
+      return this.#reloadList();
     const before = list.all();
     let listed = before[0] && session.identity.listed;
     for (let more = true; more;) {
       const { conversations, people, removed, cursor, too_old, more_changes } = await session.request("conversations",
         { limit: maxListPageRows, with_cursor: true, changed_since: listed, ...keepsPeople && { with: ["people"] } });
+      if (too_old || !listed || !cursor)
+        this.#missChanges();
+      else if (session.identity.lent)
+        this.#receiver.reachAll(conversations);
       if (too_old) {
         before.forEach(row => row === list.get(row.conversation) && list.remove(row.conversation));
         cache.clear();
@@ -198,6 +202,18 @@ export class Device {
     }
   }
 
+  /** The node has not named the changes on which the login of a short token has counted. */
+  #missChanges(): void {
+    const { lent, listed } = this.session.identity;
+    if (lent && listed)
+      this.session.update({ behind: true });
+  }
+
+  #reloadList(): void {
+    this.#missChanges();
+    this.#list.reload();
+  }
+
   #expire(): void {
     const now = this.session.expiryTime();
     this.#cache.messages.expire(now);
@@ -217,7 +233,7 @@ export class Device {
       this.#cache.refill();
       if (this.#mustCatchUp)
         this.#catchUp().catch(({ retryable, code }: ParleyError) =>
-          (this.#mustCatchUp = retryable && code !== "storage_full") || this.#list.reload());
+          (this.#mustCatchUp = retryable && code !== "storage_full") || this.#reloadList());
       this.#mustCatchUp = false;
       if (this.#ticks % ticksPerUpkeep === 0)
         this.#sealed.upkeep();
@@ -321,7 +337,7 @@ export class Device {
   #reset(): void {
     this.#receiver.reset();
     this.#forget();
-    this.sender.sealAnew();
+    this.sender.restored();
     this.session.update({ marks: undefined }); // Their seqs may be those of unread messages now.
     this.#emit("reset", this.session.identity.resets!);
   }

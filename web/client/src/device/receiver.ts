@@ -10,7 +10,7 @@ import { getOrAdd, ignore, steadyTime } from "../util/basics.js";
 import { isHidden } from "../util/page.js";
 import { rethrowRetryable } from "../wire/errors.js";
 import { isSealed } from "../wire/protection.js";
-import type { HistoryPage, Message } from "../wire/types.js";
+import type { HistoryPage, ListRow, Message } from "../wire/types.js";
 import { Incoming } from "./incoming.js";
 import type { SealedConversations } from "./sealed_conversations.js";
 import type { Session } from "./session.js";
@@ -57,6 +57,12 @@ export class Receiver {
   reach(id: string, head: number): void {
     this.#of(id).reach(head);
     this.#handOver(id, []);
+  }
+
+  reachAll(rows: ListRow[]): void {
+    for (const row of rows)
+      if (row.active >= this.#session.identity.since!)
+        this.reach(row.conversation, row.head);
   }
 
   /** One page of the device's messages behind `held`, and the seq up to which it is complete. */
@@ -148,9 +154,7 @@ export class Receiver {
     let page: string | undefined;
     do {
       const answer = await this.#session.request("conversations", { which: "all", limit: 256, page });
-      for (const row of answer.conversations)
-        if (row.active >= this.#session.identity.since!)
-          this.reach(row.conversation, row.head);
+      this.reachAll(answer.conversations);
       page = answer.next;
     } while (page);
     this.#session.update({ behind: false });

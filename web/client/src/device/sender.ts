@@ -113,11 +113,16 @@ export class Sender {
     }
   }
 
-  /** A reader that got a sealed body before a restore would take it for a replay under its new seq. */
-  sealAnew(): void {
+  /**
+   * The target of a revision may be another message after a restore. A reader that got a sealed body before would take
+   * it for a replay under its new seq.
+   */
+  restored(): void {
     for (const { entries } of this.#queues.values())
       for (const entry of entries)
-        if (entry.sealed)
+        if (entry.member === "revise")
+          this.#finish(Object.assign(entry, { refused: { code: "restored", text: "the node was restored" } }));
+        else if (entry.sealed)
           this.#save(Object.assign(entry, { sealed: undefined }));
   }
 
@@ -268,7 +273,7 @@ export class Sender {
   #finish(entry: Entry, message?: Message): void {
     const { key } = entry;
     this.#finished.add(entry);
-    this.#queues.get(entry.conversation)!.entries.delete(entry);
+    this.#queues.get(entry.conversation)?.entries.delete(entry);
     if (message) {
       const { slot = 0 } = this.#session.identity;
       this.#session.update({ slot: (slot + 1) % keptResults });

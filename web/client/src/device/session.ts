@@ -201,7 +201,8 @@ export class Session {
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
         since: since || value.time,
         // A device that was logged out starts at the end of each conversation, even if it gets its old id.
-        behind: behind || !!(since && (value.token || lent)),
+        // With a short token any login may be such a one. The changes of the list then name what was missed.
+        behind: behind || !!(since && (value.token || (lent && !this.identity.listed))),
       });
       this.#failures = 0;
       this.#credentials = this.#options.anew = undefined;

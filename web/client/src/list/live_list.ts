@@ -28,6 +28,9 @@ export function isMuted(subject: Pick<ConversationInfo, "muted_until"> | undefin
 
 const byPlace = (a: ConversationInfo, b: ConversationInfo) => +b.pinned - +a.pinned || b.active - a.active;
 
+/** The row as a list shows it. A waiting message moves it up. */
+const shownRow = ({ info, active }: Conversation) => info && { ...info, active };
+
 function totalsOf(rows: ConversationInfo[]): ListTotals {
   const sum = (count: (row: ConversationInfo) => number) => rows.reduce((total, row) => total + count(row), 0);
   return {
@@ -49,6 +52,8 @@ export class LiveList {
   /** The next page and the row before it. Later rows are not shown, because rows between them may be missing. */
   #next: { page: string; after: ConversationInfo } | undefined;
   #nodeTotals: ListTotals | undefined;
+  /** The answer with the totals has a row, which must not cause the next count. */
+  #lastChange = "";
   #loaded = false;
   #error: ParleyError | undefined;
   #state: ListState | undefined;
@@ -90,8 +95,14 @@ export class LiveList {
   #start(): void {
     this.#stops = [
       this.#chat.on("change", conversation => {
+        const row = JSON.stringify({ ...conversation.info, last: undefined, picture_url: undefined });
         this.#known.add(conversation);
-        this.#changed();
+        this.#changed(row !== this.#lastChange);
+        this.#lastChange = row;
+      }),
+      this.#chat.outbox.on("change", entry => {
+        this.#known.add(this.#chat.conversation(entry.conversation));
+        this.#changed(false);
       }),
       this.#chat.on("state", ({ code }) => code === "logged_out" && this.#forget()),
       this.#chat.on("forgot", () => this.#changed()),
@@ -104,8 +115,7 @@ export class LiveList {
 
   /** Without a connection there are no pages, so the list has all stored rows then. */
   async #showCached(): Promise<void> {
-    const rows = (await this.#chat.known()).filter(({ info }) => info && this.#shows(info))
-      .sort((a, b) => byPlace(a.info!, b.info!));
+    const rows = this.#inOrder(await this.#chat.known());
     const show = (some: Conversation[]) => {
       if (this.#chat.state.code !== "logged_out")
         some.forEach(row => this.#known.add(row));
@@ -190,9 +200,13 @@ export class LiveList {
       && (!this.#next || byPlace(row, this.#next.after) <= 0);
   }
 
+  #inOrder(all: Iterable<Conversation>): Conversation[] {
+    return [...all].map(x => [x, shownRow(x)] as const).filter(([, row]) => row && this.#shows(row))
+      .sort(([, a], [, b]) => byPlace(a!, b!)).map(([x]) => x);
+  }
+
   #render(): ListState {
-    const conversations = [...this.#known].filter(({ info }) => info && this.#shows(info))
-      .sort((a, b) => byPlace(a.info!, b.info!));
+    const conversations = this.#inOrder(this.#known);
     const totals = (this.#next && this.#nodeTotals) ?? totalsOf(conversations.map(x => x.info!));
     return { conversations, totals, loaded: this.#loaded, hasMore: !!this.#next, error: this.#error };
   }

@@ -240,6 +240,8 @@ export class Composer extends Observable {
       if (text !== chosenIn(message, this.state.people).text)
         await this.room.conversation.edit(message.seq, { text, mentions, mention_spans, reply_to, forwarded, data });
     } catch (error) {
+      if ((error as { code?: string }).code === "restored") // Its seq is void, and the outbox keeps its text.
+        return;
       const { chat, conversation } = this.room;
       conversation.refused.forEach(x => x.fields.target === message.seq && x.fields.text === text && chat.drop(x.key));
       draft.edits.set(editKey(message), chosen);
