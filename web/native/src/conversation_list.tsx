@@ -34,7 +34,7 @@ export function ConversationList({ onOpen, options }: ConversationListProps): Re
 function Row({ conversation, onOpen }: { conversation: Conversation } & ConversationListProps): ReactElement {
   const look = useLook();
   const [title, textOf] = [useNames().titleOf(conversation), useMessageText(look)];
-  const { last, unread } = conversation;
+  const { latest, active, unread } = conversation;
   return (
     <Pressable role="button" onPress={() => onOpen(conversation)} style={styles.row}>
       <View aria-hidden style={[styles.initial, { backgroundColor: look.colors.own }]}>
@@ -42,10 +42,10 @@ function Row({ conversation, onOpen }: { conversation: Conversation } & Conversa
       </View>
       <View style={styles.wide}>
         <Words bold numberOfLines={1}>{title}</Words>
-        {last && <Words tone="faint" numberOfLines={1}>{textOf(last)}</Words>}
+        {latest && <Words tone="faint" numberOfLines={1}>{textOf(latest)}</Words>}
       </View>
       <View style={styles.end}>
-        {last && <Words small tone="faint">{timeOf(last.time, look.lang)}</Words>}
+        {active > 0 && <Words small tone="faint">{timeOf(active, look.lang)}</Words>}
         {unread > 0 && <Words small bold tone="accent">{look.labels.unread(unread)}</Words>}
       </View>
     </Pressable>

@@ -98,6 +98,8 @@ test("the README's app starts offline with history and names, and sends later", 
   await screen.findByText(/^Offline/);
   await write("Thanks");
   await screen.findByText("Waiting");
+  await press("Back");
+  await press("Thanks");
   proxy.down = false;
   await screen.findByText(/· Sent$/);
   expect((await stored()).map(x => x.text)).toEqual(["Grüße 🌷", "Thanks"]);

@@ -30,6 +30,13 @@ final class Cache: Live {
 
     func of(_ id: String) -> CachedConversation { all[id] ?? add(id, Extent()) }
 
+    /// Returns the last own message of each conversation that is on its way into the cache.
+    func lastPending() -> [String: Entry] {
+        let entries = (all.values.flatMap { $0.extent.answered } + outbox.entries)
+            .filter { $0.unsent.request == "send" && !$0.isRefused && !$0.isFolded }
+        return Dictionary(entries.map { ($0.conversation, $0) }) { $1 }
+    }
+
     func refresh() async throws {
         let next = waiting.min { ($0.reader.failedAt, -$0.extent.active) < ($1.reader.failedAt, -$1.extent.active) }
         guard let x = next else { return }

@@ -34,7 +34,7 @@ final class ConversationList: Live {
     private let outbox: Outbox
     private var rows: [String: Conversation]
     /// The last result of `items`, because most frames change nothing of it.
-    private var shown: (items: [ListRow], people: Int, marks: [String: Int])?
+    private var shown: (items: [ListRow], people: Int, marks: [String: Int], ahead: [String: Conversation])?
     private var doubted: [String: Int] = [:]  // The rows to ask for, with their lowest heads.
     private let changes = Doubt()
 
@@ -54,16 +54,18 @@ final class ConversationList: Live {
 
     subscript(id: String) -> Conversation? { rows[id] }
 
-    /// Returns the rows as they will be once the node has the read `marks`.
-    func items(_ marks: [String: Int]) -> [ListRow] {
+    /// Returns the rows as they will be once the node has the read `marks` and the `pending` messages.
+    func items(_ marks: [String: Int], _ pending: [String: Entry]) -> [ListRow] {
+        let ahead = pending.compactMapValues { foreseen($0) }
         let people = cache?.people.version ?? 0
-        if let shown, shown.people == people, shown.marks == marks { return shown.items }
+        if let shown, shown.people == people, shown.marks == marks, shown.ahead == ahead { return shown.items }
         expire()
-        let ranked = rows.filter { !$1.hidden }.map { (rank: ($1.pinned ? 1 : 0, $1.active, $0), row: $1) }
+        let listed = rows.merging(ahead) { $1 }.filter { !$1.hidden }
+        let ranked = listed.map { (rank: ($1.pinned ? 1 : 0, $1.active, $0), row: $1) }
         let items = ranked.sorted { $0.rank > $1.rank }.map { _, row in
             named(marks[row.conversation].map { read(row, upTo: $0).with(["unread_from": nil]) } ?? row)
         }
-        shown = (items, people, marks)
+        shown = (items, people, marks, ahead)
         return items
     }
 
@@ -108,6 +110,19 @@ final class ConversationList: Live {
             }
         }
         if !doubted.isEmpty { try await delay(Limits.refreshPause) }
+    }
+
+    private func foreseen(_ entry: Entry) -> Conversation? {
+        guard let row = rows[entry.conversation] ?? newChat(entry) else { return nil }
+        let draft = entry.draft(session.me.user, session.ownId)
+        return row.with(["last": draft, "active": max(row.active, draft.time), "hidden": false])
+    }
+
+    private func newChat(_ entry: Entry) -> Conversation? {
+        let to: String? = entry.unsent.fields.field("to")
+        guard let to, to.hasPrefix("@") else { return nil }
+        let title = to.dropFirst().lowercased()
+        return Conversation(json: ["conversation": entry.conversation, "kind": "direct", "title": title])
     }
 
     private func named(_ row: Conversation) -> ListRow {

@@ -85,6 +85,7 @@ final class Outbox: Listener {
     func forget() { entries = [] }
 
     func receive(_ frame: ServerFrame) {
+        if session.isReset(frame) { refuseRevisions() }
         guard frame.session != nil else { return }
         for entry in entries where !entry.isCopying { entry.work?.cancel() }  // Its network may be gone.
         pump()
@@ -250,9 +251,17 @@ final class Outbox: Listener {
         return nil
     }
 
+    private func refuseRevisions() {
+        let error = ParleyError(.refused, .restored, "the node was restored, so the seq may be that of another message")
+        for entry in entries where entry.unsent.request == "revise" && !entry.isRefused { refuse(entry, error) }
+    }
+
     private func refuse(_ entry: Entry, _ error: ParleyError) {
         entry.outcome?.fail(error)
-        if error.code == .unchanged { onUnchanged(entry) }
+        if error.code == .unchanged {
+            onUnchanged(entry)
+            remove(entry)
+        }
         entry.isFolded = false
         entry.unsent.refusal = Refusal(json: ["code": error.code, "text": error.text, "retryable": error.isRetryable])
         save(entry)

@@ -58,7 +58,8 @@ public final class ChatWindow {
             if row.message.content?.sender == session.me.user { rows[i].receipt = marks.receipt(of: row.message.seq) }
         }
         return WindowState(
-            rows: rows, isAtStart: pager.timeline.isAtStart, isAtEnd: pager.isAtEnd, isLoading: pager.isLoading,
+            rows: rows, isAtStart: pager.timeline.isAtStart, isAtEnd: pager.isAtEnd,
+            isLoading: pager.isLoading && !session.isUnreachable,
             pins: pins, typing: typing, people: named, can: permissions.can, isSealed: sealed.contains(conversation.id))
     }
 

@@ -26,7 +26,7 @@ public struct WindowState: Hashable, Sendable {
     public let isAtStart: Bool
     /// Only a window at the end gets new messages and those of the outbox.
     public let isAtEnd: Bool
-    /// A page is on its way, or waits for a connection.
+    /// A page is on its way. It is false while the node cannot be reached, and the page then follows later.
     public let isLoading: Bool
     public let pins: [Message]
     /// The names of the users who are typing.
