@@ -60,6 +60,7 @@ extension ErrorCode {
     public static let failed = Self(rawValue: "failed")
     public static let loggedOut = Self(rawValue: "logged_out")
     public static let outboxFull = Self(rawValue: "outbox_full")
+    public static let restored = Self(rawValue: "restored")
     public static let storeFailed = Self(rawValue: "store_failed")
 }
 
