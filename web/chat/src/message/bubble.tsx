@@ -88,11 +88,10 @@ export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThrea
 /** An edit, a recall or a reaction that the node has refused. */
 export function RefusedChange({ entry: { key, fields, refused } }: { entry: Entry }) {
   const { chat } = useSession();
-  const reason = refused!.code === "restored" ? t("restored") : errorText(refused);
   const change = fields.text ?? fields.reaction ?? t("recall");
   return (
     <p class="error">
-      <span role="alert"><q dir="auto">{change}</q> {t("notSent", reason)}</span>
+      <span role="alert"><q dir="auto">{change}</q> {t("notSent", errorText(refused))}</span>
       <button class="link" onClick={() => chat.drop(key)}>{t("cancel")}</button>
     </p>
   );

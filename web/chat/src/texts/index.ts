@@ -92,6 +92,8 @@ export function errorText(error: unknown): string {
   const { text, message = text } = (error ?? {}) as { text?: string; message?: string };
   if (code === "refused" && message && message !== "this is not allowed here") // The operator's own words.
     return message;
+  if (code === "restored" && message) // A revision was refused, and the user is still signed in.
+    return t("restored");
   if (code === "no_keys" && message?.includes("no device"))
     return t("error_no_device");
   return hasText(key) ? t(key) : t("errorOther") + (code && ` (${code})`);
