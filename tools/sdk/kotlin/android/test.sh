@@ -8,7 +8,7 @@ root=$(realpath "$here/../../../..")
 # shellcheck source=tools/sdk/fresh/node.sh
 . "$root/tools/sdk/fresh/node.sh"
 
-run_java() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@"; }
+run_java() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g "$@"; }
 
 "$here/../mvn.sh" -f "$here" dependency:copy-dependencies -DoutputDirectory="$work/tools"
 "$here/../mvn.sh" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$work/app"
@@ -37,5 +37,5 @@ for library in app/*.jar; do jar xf "$library" META-INF/proguard; done
 echo '-keep class Notes { public static void main(...); }' | cat - META-INF/proguard/* >rules.pro
 shrink() { run_java -cp r8.jar com.android.tools.r8.R8 --pg-conf rules.pro "$@" Notes.class app/*.jar; }
 shrink --min-api 26 --lib android.jar --lib "$jdk" --output r8.zip
-shrink --classfile --lib "$jdk" --lib android.jar --output shrunk.jar
+shrink --classfile --lib "$jdk" --output shrunk.jar
 shows_history_offline "Kotlin, shrunk by R8" java -cp shrunk.jar Notes
