@@ -82,6 +82,9 @@ final Tests windowTests = {
     expect(['long0', 'long3'].map(x.journal.readAsStringSync().contains).toList(), [false, true]);
     await (await x.phone()).window(rooms[0]).states.firstWhere((y) => y.texts.length == 2);
   },
+  'a window that the cache lacks stops loading without a network': (x) async {
+    await (await x.phone(isOffline: true)).window('@bob').states.firstWhere((y) => !y.isLoading);
+  },
   'a refusal stays in the window until the app asks for it': (x) async {
     final chat = await x.phone();
     final (window, queued) = (

@@ -1,5 +1,6 @@
 import 'cached_conversation.dart';
 import 'conversation_list.dart';
+import 'entry.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart' hide ConversationList;
 import 'live.dart';
@@ -41,6 +42,12 @@ class Cache extends Live {
   bool get isStale => list.isCurrent && _waiting.isNotEmpty;
 
   CachedConversation of(String id) => _all[id] ?? _add(id, Extent());
+
+  /// Returns the last own message of each conversation that is on its way into the cache.
+  Iterable<Entry> lastPending() => {
+    for (final x in _all.values.expand((x) => x.extent.answered).followedBy(_outbox.all))
+      if (x.unsent.request == 'send' && !x.isRefused && !x.isFolded) x.conversation: x,
+  }.values;
 
   @override
   void start() {

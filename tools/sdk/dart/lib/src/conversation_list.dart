@@ -1,6 +1,7 @@
 import 'dart:math';
 
 import 'cache.dart';
+import 'entry.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart';
 import 'live.dart';
@@ -68,10 +69,11 @@ class ConversationList extends Live {
 
   Conversation? operator [](String id) => _rows[id];
 
-  /// Returns the rows as they will be once the node has the read [marks].
+  /// Returns the rows as they will be once the node has the read [marks] and the outbox.
   List<ListRow> items(Map<String, int> marks) {
     expire();
-    final ranked = [for (final x in _rows.values.where((x) => !x.hidden)) (x, x.active + (x.pinned ? 1 << 60 : 0))];
+    final rows = {..._rows, for (final x in _cache.lastPending()) x.conversation: ?_foreseen(x)};
+    final ranked = [for (final x in rows.values.where((x) => !x.hidden)) (x, x.active + (x.pinned ? 1 << 60 : 0))];
     ranked.sort((a, b) => b.$2 - a.$2);
     return List.unmodifiable(ranked.map((x) => _named(x.$1, marks[x.$1.conversation])));
   }
@@ -146,6 +148,31 @@ class ConversationList extends Live {
     answer?.removed?.forEach(_remove);
     answer?.conversations.forEach(_update);
     return answer;
+  }
+
+  Conversation? _foreseen(Entry entry) {
+    final (row, draft) = (_rows[entry.conversation] ?? _newChat(entry), entry.draft(session.me));
+    return row?._copy({'last': draft.json, 'active': max(row.active, draft.time), 'hidden': false});
+  }
+
+  Conversation? _newChat(Entry entry) {
+    final to = entry.unsent.fields['to'] as String;
+    if (!to.startsWith('@')) return null;
+    return Conversation(
+      conversation: entry.conversation,
+      kind: 'direct',
+      title: to.substring(1).toLowerCase(),
+      head: 0,
+      read: 0,
+      unread: 0,
+      firstSeq: 1,
+      lastSeq: 0,
+      mentions: 0,
+      active: 0,
+      pinned: false,
+      mutedUntil: 0,
+      hidden: false,
+    );
   }
 
   void _put(Conversation row) {

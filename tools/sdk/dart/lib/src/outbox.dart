@@ -23,6 +23,7 @@ class Outbox {
     : _entries = {for (final x in _rows.load(RowKeys.outbox, Entry.new).values) x.key: x} {
     _lastKey = _entries.keys.lastOrNull ?? 0;
     _session.listeners.add((frame) {
+      if (_session.isReset(frame)) _refuseRevisions();
       if (frame.session == null) return;
       _endUploads(); // Their network may be gone.
       _pump();
@@ -48,6 +49,7 @@ class Outbox {
   var _lastKey = 0;
 
   Tasks get _tasks => _session.tasks;
+  Iterable<Entry> get all => _entries.values;
   List<Unsent> get unsent => List.unmodifiable(_entries.values.map((x) => x.unsent));
   Set<String> get copies => {for (final x in _entries.values) ...x.copies};
 
@@ -269,10 +271,15 @@ class Outbox {
     return null;
   }
 
+  void _refuseRevisions() {
+    const error = RefusedException('restored', 'the node was restored, so the seq may be that of another message');
+    for (final x in all.where((x) => x.unsent.request == 'revise' && !x.isRefused).toList()) _refuse(x, error);
+  }
+
   void _refuse(Entry entry, ParleyException error) {
     final outcome = _outcomes.remove(entry.key)?..result.completeError(error);
     if (error.code == ErrorCode.unchanged) onUnchanged(entry);
-    if (outcome?.isAwaited == true) return _remove(entry);
+    if (outcome?.isAwaited == true || error.code == ErrorCode.unchanged) return _remove(entry);
     entry.change({'refusal': ErrorInfo(code: error.code, text: error.text, retryable: error.isRetryable)});
     _save(entry..isFolded = false);
     _session.changed.fire();

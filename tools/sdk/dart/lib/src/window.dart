@@ -90,7 +90,7 @@ final class Window {
       ]),
       isAtStart: _pager.timeline.isAtStart,
       isAtEnd: _pager.isAtEnd,
-      isLoading: _pager.isLoading,
+      isLoading: _pager.isLoading && !_session.isUnreachable,
       pins: List.unmodifiable(pins),
       typing: List.unmodifiable(typing),
       people: people,

@@ -60,7 +60,7 @@ final class WindowState extends Value {
   /// Only a window at the end gets new messages and those of the outbox.
   final bool isAtEnd;
 
-  /// A page is on its way, or waits for a connection.
+  /// A page is on its way. It is false while the node cannot be reached, and the page then follows later.
   final bool isLoading;
   final List<Message> pins;
 

@@ -35,6 +35,11 @@ internal class Cache(
 
     fun of(id: String) = all.getOrPut(id) { make(id, Extent()) }
 
+    /** Returns the last own message of each conversation that is on its way into the cache. */
+    fun lastPending(): Collection<Entry> = (all.values.flatMap { it.extent.answered } + outbox.all)
+        .filter { it.unsent.request == "send" && it.unsent.refusal == null && !it.isFolded }
+        .associateBy { it.conversation }.values
+
     /** Each window refreshes its own conversation. */
     private fun waiting() = all.values.filter { it.reader.isStale && it.pagers.isEmpty() }
 

@@ -144,7 +144,7 @@ class Chat private constructor(
     /** The user's list: pinned conversations first, and then the most recent. It begins with the cache. */
     val conversations: Flow<List<Conversation>> = screens.conversations
 
-    /** The same list with display names. */
+    /** The same list with display names, and with the messages of the outbox. */
     val list: Flow<List<ListRow>> = screens.list
 
     /** Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use. */

@@ -2,6 +2,7 @@ package parley.chat
 
 import kotlinx.coroutines.delay
 import kotlinx.serialization.builtins.serializer
+import kotlinx.serialization.json.JsonPrimitive
 import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
@@ -42,10 +43,10 @@ internal class ConversationList(
 
     operator fun get(id: String) = rows[id]
 
-    /** Returns the rows as they will be once the node has the read [marks]. */
-    fun items(marks: Map<String, Long>): List<Conversation> {
+    /** Returns the rows as they will be once the node has the read [marks] and the [pending] messages. */
+    fun items(marks: Map<String, Long>, pending: Collection<Entry>): List<Conversation> {
         expire()
-        return rows.values.filter { !it.hidden }
+        return (rows + pending.mapNotNull(::foreseen).associateBy { it.conversation }).values.filter { !it.hidden }
             .map { row -> marks[row.conversation]?.let { row.readUpTo(it).copy(unreadFrom = null) } ?: row }
             .sortedWith(compareByDescending<Conversation> { it.pinned }.thenByDescending { it.active })
     }
@@ -129,6 +130,20 @@ internal class ConversationList(
             removed?.forEach(::remove)
             conversations.forEach(::update)
         }
+
+    private fun foreseen(entry: Entry): Conversation? {
+        val row = rows[entry.conversation] ?: newChat(entry) ?: return null
+        val draft = entry.draft(session.me.user)
+        return row.copy(last = draft, active = maxOf(row.active, draft.time), hidden = false)
+    }
+
+    private fun newChat(entry: Entry): Conversation? {
+        val to = (entry.unsent.fields["to"] as? JsonPrimitive)?.content?.takeIf { it.startsWith("@") } ?: return null
+        return Conversation(
+            entry.conversation, "direct", to.drop(1).lowercase(), head = 0, read = 0, unread = 0, firstSeq = 1,
+            lastSeq = 0, mentions = 0, active = 0, pinned = false, mutedUntil = JsonPrimitive(0), hidden = false,
+        )
+    }
 
     private fun put(row: Conversation) {
         if (rows.put(row.conversation, row) == row) return

@@ -33,12 +33,15 @@ internal class Outbox(
     init {
         uploads.keepOnly(entries.values.flatMapTo(HashSet()) { it.copies })
         session.listeners += { frame ->
+            if (session.isReset(frame)) refuseRevisions()
             if (frame.session != null) {
                 entries.values.filter { !it.isCopying }.forEach { it.work?.cancel() } // Its network may be gone.
                 pump()
             }
         }
     }
+
+    val all: Collection<Entry> get() = entries.values
 
     fun entriesOf(conversation: String) = entries.values.filter { it.conversation == conversation }
 
@@ -256,10 +259,16 @@ internal class Outbox(
         return null
     }
 
+    private fun refuseRevisions() {
+        val error = RefusedException("restored", "the node was restored, so the seq may be that of another message")
+        entries.values.filter { it.unsent.request == "revise" && it.unsent.refusal == null }
+            .forEach { refuse(it, error) }
+    }
+
     private fun refuse(entry: Entry, error: ParleyException) {
         val outcome = outcomes.remove(entry.key)
         if (error.code == "unchanged") onUnchanged(entry)
-        if (outcome?.isAwaited == true) remove(entry)
+        if (outcome?.isAwaited == true || error.code == "unchanged") remove(entry)
         outcome?.result?.completeExceptionally(error)
         entry.isFolded = false
         entry.unsent = entry.unsent.copy(refusal = Error(error.code, error.text, error.isRetryable))

@@ -21,8 +21,8 @@ internal class Screens(
 ) {
     var isCaching = false
         private set
-    val conversations: Flow<List<Conversation>> = follow { show(::listed) }
-    val list: Flow<List<ListRow>> = follow { show { listed()?.map(cache.list::named) } }
+    val conversations: Flow<List<Conversation>> = follow { show { listed(emptyList()) } }
+    val list: Flow<List<ListRow>> = follow { show { listed(cache.lastPending())?.map(cache.list::named) } }
 
     fun view(id: String, last: Int): Flow<List<Message>> = follow {
         val conversation = cache.of(id)
@@ -70,7 +70,8 @@ internal class Screens(
         yield()
     }
 
-    private fun listed() = cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting)
+    private fun listed(pending: Collection<Entry>) =
+        cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting, pending)
 
     /** The flow completes when the chat ends. */
     private fun <T> follow(run: suspend SendChannel<T>.() -> Unit): Flow<T> = channelFlow {

@@ -96,7 +96,7 @@ class Window internal constructor(
         val people = cache.people.show(id, rows.map { it.message } + pins, typing)
         val state = WindowState(
             rows.map { it.copy(name = people[it.message.sender]?.shownName, receipt = members.receiptOf(it.message)) },
-            pager.timeline.isAtStart, pager.isAtEnd, pager.isLoading,
+            pager.timeline.isAtStart, pager.isAtEnd, pager.isLoading && !session.isUnreachable,
             pins, typing, people, permissions.can, id in sealed,
         )
         shown.update { it.copy(state = state) }

@@ -29,7 +29,7 @@ data class WindowState(
     val isAtStart: Boolean,
     /** Only a window at the end gets new messages and those of the outbox. */
     val isAtEnd: Boolean,
-    /** A page is on its way, or waits for a connection. */
+    /** A page is on its way. It is false while the node cannot be reached, and the page then follows later. */
     val isLoading: Boolean,
     val pins: List<Message>,
     /** The names of the users who are typing. */
