@@ -114,7 +114,8 @@ class Captures(Development):
         self.begin()
         north = {"Parley_Tenant": "north"}
         eve = self.does(self.key, "POST users/id:eve/sessions", {}, **north)
-        self.does(f"{eve['name']}~{eve['token']}", "PUT me/push", {"app": "ios", "token": "ab" * 32})
+        self.does(f"{eve['name']}~{eve['token']}", "PUT me/push",
+                  {"app": "ios", "token": "ab" * 32})
         for suspended, text in (True, "held back"), (False, "pushed"):
             self.does(self.key, "PUT tenants/north", {"suspended": suspended})
             self.does(self.key, "POST conversations/id:eve/messages", {"text": text}, **north)
