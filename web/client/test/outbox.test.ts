@@ -28,6 +28,16 @@ async function goOffline(client: Client): Promise<void> {
 }
 
 suite("the outbox", () => node.remove(), () => {
+  it("marks nothing as read in a chat of which only a waiting message is known", async t => {
+    const ada = await withKeys(node);
+    await goOffline(ada);
+    const request = t.mock.method(ada.chat, "request");
+    const conversation = ada.chat.with(bob.name);
+    void conversation.send("first");
+    void conversation.read();
+    assert.deepEqual([conversation.info?.head, request.mock.callCount()], [0, 0]);
+  });
+
   it("seals files and thumbnails from before a restart, if their room was sealed meanwhile", async t => {
     const store = await newStore();
     const [ada, eve] = await Promise.all([withKeys(node, { store }), withKeys(node)]);

@@ -248,7 +248,7 @@ export class Conversation extends Emitter<ConversationEvents> {
   }
 
   /** Marks everything as read, or everything up to a message. Resolves when the node has that; nobody need wait. */
-  read(seq = this.row?.head): Promise<void> {
+  read(seq = this.info?.head): Promise<void> {
     const done = this.#read(seq);
     done.catch(ignore);
     return done;
