@@ -44,7 +44,7 @@ final Tests chatTests = {
     await expectFailure('wrong_credentials', () => chat.send('@bob', 'hi'));
     await expectFailure('wrong_credentials', () => chat.onMessage(print));
     await chat.window('@bob').states.last;
-    expect(await chat.conversations.last, <ListRow>[]);
+    expect([for (final row in await chat.conversations.last) row.title], ['bob']); // Its message still waits.
     await chat.close();
   },
   'a message whose handler has thrown comes again': (x) async {
