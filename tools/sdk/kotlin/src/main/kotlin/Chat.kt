@@ -330,7 +330,14 @@ class Chat private constructor(
     /** Closes the chat and empties the store. If the node is away, the next chat on the store revokes the token. */
     @JvmSynthetic
     suspend fun logout() {
-        withContext(NonCancellable) { orNull { tasks.call { screens.empty() } } }
+        withContext(NonCancellable) {
+            orNull {
+                tasks.call {
+                    outbox.clear()
+                    screens.empty()
+                }
+            }
+        }
         end(ClosedException("logged_out", "the device has logged out")) {
             if (isClosed) throw ClosedException("closed", "a closed chat cannot log out")
             cache.drop()

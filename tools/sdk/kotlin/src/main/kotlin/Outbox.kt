@@ -79,6 +79,13 @@ internal class Outbox(
         if (entries[key]?.unsent?.refusal != null) cancel(key)
     }
 
+    /** Forgets all entries for a logout, which then empties the store. */
+    fun clear() {
+        entries.values.flatMapTo(obsolete) { it.copies }
+        entries.clear()
+        publish()
+    }
+
     fun markFolded(entry: Entry) {
         entry.isFolded = true
         save(entry)

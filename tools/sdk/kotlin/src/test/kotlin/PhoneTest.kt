@@ -153,6 +153,16 @@ class PhoneTest {
     }
 
     @Test
+    fun `a logout takes waiting messages off the screen`() = scene {
+        ada.offline(FileStore(folder)).use { chat ->
+            chat.enqueue("@somebody", SendMessageBody(text = "waiting"))
+            val window = chat.window("@somebody").apply { shows("waiting") }
+            chat.logout()
+            assertEquals(emptyList<String>(), window.states.last().texts)
+        }
+    }
+
+    @Test
     fun `a row has the user's own reactions, and a second one changes no count`() = scene {
         val room = room()
         val seq = write(room, "hello")
