@@ -161,6 +161,7 @@ export class Device {
   close(): Promise<unknown> {
     clearInterval(this.#ticker);
     this.sender.close();
+    this.#receiver.close();
     this.session.close();
     this.#expire();
     return this.#cache.messages.settled;

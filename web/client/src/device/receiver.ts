@@ -28,6 +28,7 @@ export class Receiver {
   #unacknowledged = new Set<string>();
   #handedOver = 0;
   #catchingUp = false;
+  #closed = false;
 
   constructor(session: Session, writer: Writer, sealed: SealedConversations, cursors: Rows["cursors"][],
     deliver: Deliver) {
@@ -82,6 +83,11 @@ export class Receiver {
     this.#conversations.forEach(incoming => incoming.pushed = 0);
   }
 
+  /** A page that is still being opened must not move the cursors, because nobody would get its messages. */
+  close(): void {
+    this.#closed = true;
+  }
+
   /** Forgets all seqs. Each conversation goes on behind the time of its last message. */
   reset(): void {
     for (const [id, { latest }] of this.#conversations) {
@@ -109,6 +115,8 @@ export class Receiver {
   }
 
   #handOver(id: string, messages: Message[]): void {
+    if (this.#closed)
+      return;
     const incoming = this.#of(id);
     if (!this.#unacknowledged.size)
       queueMicrotask(() => this.#acknowledge());
