@@ -117,6 +117,7 @@ class Apply(Requests):
         self.refused("wrong_credentials", self.key, "GET users")
         self.assertEqual(self.apply("[tenants.south]", "--prune"), ["add tenant south"])
         self.assertEqual(self.apply("[tenants.south]", "--prune-tenants"), ["delete tenant north"])
+        self.assertEqual(self.apply("", "--prune", "--prune-tenants"), ["delete tenant south"])
 
     def test_a_tenant_that_only_a_key_names_is_added_and_not_deleted(self):
         text = 'keys."a/b" = { scopes = ["read"], tenant = "north" }'

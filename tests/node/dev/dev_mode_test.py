@@ -130,10 +130,12 @@ class Captures(Development):
         page = {"last": 0, "dropped": 0}
         while not page["dropped"]:
             page = self.operate(f"GET dev/webhooks?after={page['last']}&wait=30")
+        self.advance(0)
         page = self.operate("GET dev/webhooks")
+        self.assertGreater(page["dropped"], 0)
         self.assertEqual([x["number"] for x in page["items"]],
                          [*range(page["dropped"] + 1, page["last"] + 1)])
-        rest = self.operate("GET dev/webhooks?after=1000000&wait=0.01")
+        rest = self.operate(f"GET dev/webhooks?after={page['last']}&wait=0.01")
         self.assertEqual(rest["items"], [])
 
 
