@@ -104,6 +104,7 @@ struct admin_endpoint {
   std::function<status(const admin::cluster_backup&)> begin_cluster_backup;
   std::function<status()> cancel_cluster_backup = [] { return status{ec::no_request, {}}; };
   std::function<status(const admin::backup_step&, admin::backup_part&)> take_backup_step;
+  std::function<facts()> describe_shipping = [] { return facts{}; };
   std::shared_ptr<backup_board> cluster_backups = std::make_shared<backup_board>();
 
   /// Open connections at the endpoint.

@@ -25,6 +25,7 @@
 #include "actors/peer_book.hpp"
 #include "actors/trouble_board.hpp"
 #include "actors/webhook_board.hpp"
+#include "persistence/backup/change_backlog.hpp"
 #include "schema/id_text.hpp"
 #include "schema/limits/connections.hpp"
 #include "schema/limits/safety.hpp"
@@ -121,10 +122,14 @@ struct directory : core::session_commons {
     std::atomic<bool> awaited{true};  ///< They are not, and may be wanted here.
     std::atomic<bool> current{false}; ///< They are held, and have caught up since the start.
     std::atomic<uint64_t> leader{0};
+    std::atomic<uint64_t> own_term{0}; ///< The term in which this node leads; 0 if it does not.
     std::atomic<uint64_t> purged_before{0}; ///< The purger wants earlier entries out of the log.
   };
   std::array<group_view, group_count> groups;
   std::shared_ptr<core::copy_turns> copy_turns = std::make_shared<core::copy_turns>();
+
+  /// The changes that continuous backup has not shipped, and its beat.
+  std::shared_ptr<change_backlog> backlog = std::make_shared<change_backlog>();
 
   /// Rooms and inboxes in memory, as each shard says.
   struct awake_here {

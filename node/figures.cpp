@@ -299,6 +299,10 @@ void gather_dates(const dates& when, gathering& out) {
   out.gauge("parley_backup_every_seconds",
             "The time between scheduled backups; 0 without a schedule.",
             static_cast<double>(when.backup_every));
+  if (when.shipping)
+    out.gauge("parley_backup_lag_seconds",
+              "The time since the target last had all changes. Absent without continuous backup.",
+              static_cast<double>(when.shipping->lag_ms) / 1e3);
   out.gauge("parley_restore_undecided",
             "Whether the deployment was restored, and is neither a copy nor has taken over.",
             when.restore_undecided ? 1 : 0);

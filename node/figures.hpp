@@ -26,6 +26,7 @@ struct dates {
   bool backup_failed = false;
   uint64_t backup_every = 0; ///< Seconds.
   bool restore_undecided = false;
+  std::optional<shipping_state> shipping{}; ///< Nothing without continuous backup.
 };
 
 /// Everything, as Prometheus wants it. From any thread; takes less than a millisecond.

@@ -421,6 +421,7 @@ void node::drain() {
 void node::stop() {
   if (!engine_ || !disk_)
     return;
+  wait_for_last_shipment();
   stopping_.request_stop();
   if (captures_) {
     captures_->webhooks.close();

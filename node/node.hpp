@@ -132,6 +132,8 @@ private:
   void spawn_notifier(const node_options& options);
   void make_admin_endpoint(const node_options& options);
   void make_backup_jobs(const node_options& options);
+  facts describe_shipping() const;
+  void wait_for_last_shipment() const;
   status open_admin_endpoint(const node_options& options);
   status open_http_endpoint(const node_options& options);
   std::vector<prometheus::MetricFamily> figures() const;
@@ -165,6 +167,7 @@ private:
   admin_endpoint_ptr endpoint_ = std::make_shared<admin_endpoint>();
   std::shared_ptr<captures> captures_; ///< Null without --dev.
   std::shared_ptr<cluster_backups> backups_;
+  std::function<std::optional<shipping_state>()> shipping_; ///< Any thread may call it.
   std::unique_ptr<fence_watch> fence_watch_;
   admin_listener_actor admin_listener_;
   std::optional<operator_calls> operators_; ///< None: the node takes no orders.

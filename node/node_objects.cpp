@@ -76,7 +76,7 @@ status node::load_backup(const node_options& options) {
     return opened;
   stored_backup from{*target, {}};
   std::vector<std::string> damaged;
-  if (auto read = target->read_newest(how.restore_before, from.manifest, damaged); !read.ok())
+  if (auto read = choose_restore({how.restore_before, how.restore_moment}, from, damaged); !read.ok())
     return read;
   for (auto& why : damaged)
     log::warn("event=backup-skipped text={}", why);

@@ -156,6 +156,7 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
     plan @2 :import "webhook.capnp".BackupPlan;
     key @3 :Data;
     # Tells backup keys apart.
+    shipping @4 :import "backup.capnp".ShippingState;
 
     enum Verb {
       prepare @0;
@@ -163,6 +164,9 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
       release @2;
       copy @3;
       drop @4;
+      cut @5;
+      ship @6;
+      report @7;
     }
   }
 
@@ -534,6 +538,13 @@ struct AdminReply $variant("body") $otherwise("unknown") {
     results @4 :List(import "backup.capnp".Manifest.Shard) $sparse;
     time @5 :Int64;
     # The time on the node's clock.
+    beat @6 :UInt64;
+    # The highest that has reached the node.
+    after @7 :UInt64;
+    # The beat of the last shipment to the target that the node knows of.
+    hasGap @8 :Bool;
+    # The node lacks changes that follow the last shipment.
+    share @9 :import "backup.capnp".Shipment;
   }
 
   struct Welcome {

@@ -177,14 +177,16 @@ struct cluster_backup {
   backup_plan plan{}; ///< Without a target the schedule's plan is taken.
 };
 
-/// The node that leads a cluster backup asks this of all nodes.
+/// The node that leads a cluster backup asks this of all nodes. The verbs from `cut` on are those
+/// of continuous backup.
 struct backup_step {
-  enum class verb : uint16_t { prepare, hold, release, copy, drop };
+  enum class verb : uint16_t { prepare, hold, release, copy, drop, cut, ship, report };
 
   verb what = verb::prepare;
-  uint64_t id = 0; ///< Names the attempt.
+  uint64_t id = 0; ///< Names the attempt. For a shipment it is the beat.
   backup_plan plan{};
   std::string key{}; ///< Tells backup keys apart.
+  shipping_state shipping{};
 };
 
 using request_body =
@@ -318,6 +320,10 @@ struct backup_part {
   uint64_t uploaded = 0;
   std::vector<shard_backup> results{}; ///< By shard.
   time_us time = 0;                    ///< The time on the node's clock.
+  uint64_t beat = 0; ///< The highest that has reached the node.
+  uint64_t after = 0; ///< The beat of the last shipment to the target that the node knows of.
+  bool has_gap = false; ///< The node lacks changes that follow the last shipment.
+  shipment share{};
 };
 
 struct error {

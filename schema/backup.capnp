@@ -20,6 +20,12 @@ struct Manifest {
   # The one that made it, without its secret for tokens.
   until @6 :Int64;
   # No row has a later time; 0: this was not noted.
+  after @7 :UInt64;
+  # The beat of a Shipment whose changes are all in the backup; 0: none were shipped.
+  beat @8 :UInt64;
+  # No change in the backup has a higher beat.
+  extra @9 :Bool;
+  # It was made only so that shipping could resume.
 
   struct Shard {
     index @0 :Text;
@@ -28,6 +34,8 @@ struct Manifest {
     uploaded @2 :UInt64;
     files @3 :UInt64;
     missingFiles @4 :UInt64;
+    position @5 :UInt64;
+    # The index of the last entry of Raft in its rows; 0: it is not known.
   }
 }
 
@@ -45,4 +53,40 @@ struct ShardIndex {
 struct Piece {
   entries @0 :List(Data);
   # Each is an Entry or a PackedEntry of peer.capnp.
+}
+
+struct Shipment {
+  # The changes of all shards since the Shipment before. It is written after the objects that it names.
+  chain @0 :UInt64;
+  # The beat of the first Shipment since which no change is missing.
+  positions @1 :List(UInt64) $sparse;
+  # The last change of each shard, by number.
+  moments @2 :List(Moment) $sparse;
+  # The beats that it completes. The last one is its own.
+  pieces @3 :List(Text) $sparse;
+  # The names of Pieces, in the order in which they are applied.
+  files @4 :List(File) $sparse;
+  format @5 :UInt16;
+  serviceToken @6 :Data $sparse;
+  until @7 :Int64;
+  # As in a Manifest.
+
+  struct Moment {
+    beat @0 :UInt64;
+    time @1 :Int64;
+  }
+
+  struct File {
+    file @0 :ShardIndex.File;
+    name @1 :Text;
+  }
+}
+
+struct ShippingState {
+  # Nodes tell each other this. It is not stored.
+  beat @0 :UInt64;
+  positions @1 :List(UInt64) $sparse;
+  shipped @2 :Int64;
+  lagMs @3 :UInt64;
+  failure @4 :Text $sparse;
 }

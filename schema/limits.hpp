@@ -30,4 +30,5 @@
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/safety.hpp"
 #include "schema/limits/sealed.hpp"
+#include "schema/limits/shipping.hpp"
 #include "schema/limits/webhooks.hpp"

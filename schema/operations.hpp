@@ -35,6 +35,7 @@ struct backup_plan {
   uint32_t keep = 0;    ///< Backups that stay; 0: all.
   uint64_t rate = 0;    ///< Bytes that each node reads in a second; 0: any number.
   bool allow_missing_files = false;
+  bool continuous = false; ///< The changes between two backups are shipped, too.
 
   friend bool operator==(const backup_plan&, const backup_plan&) = default;
 };
@@ -49,6 +50,7 @@ struct made_backup {
   uint64_t missing_files = 0;
   uint64_t milliseconds = 0;
   time_us verified = 0; ///< 0: it was not restored for a trial.
+  bool extra = false; ///< As in its manifest.
 
   friend bool operator==(const made_backup&, const made_backup&) = default;
 };

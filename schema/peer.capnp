@@ -43,6 +43,8 @@ struct PeerFrame {
   # As in the sender's NodeIdentity. Founders that began with different data refuse each other.
   incarnation @13 :UInt64;
   # The id of the sender's. Nodes of different incarnations refuse each other.
+  beat @14 :UInt64;
+  # The highest beat of continuous backup that has reached the sender.
 
   struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.
@@ -330,6 +332,15 @@ struct PackedEntry $byHand {
   # The message with the Entry, as an LZ4 block.
   size @1 :UInt32;
   # Bytes of the message; never 0.
+}
+
+struct StampedEntry $byHand {
+  # An Entry or a PackedEntry with one more field. It reads as either of them, and they read as this.
+  content @0 :Data;
+  # Holds the place of `rows` or `bytes`.
+  size @1 :UInt32;
+  beat @2 :UInt64;
+  # The beat of continuous backup at which it was proposed.
 }
 
 struct Entry $byHand {

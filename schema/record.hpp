@@ -104,6 +104,9 @@ inline constexpr uint16_t format_with_additions = 12;
 /// Webhooks have names, and operators choose the secrets of webhooks and API keys.
 inline constexpr uint16_t format_with_setup = 12;
 
+/// From this format on, nodes pass on the beats of continuous backup.
+inline constexpr uint16_t format_with_shipping = 12;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.

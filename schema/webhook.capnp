@@ -97,6 +97,7 @@ struct BackupPlan {
   keep @2 :UInt32;
   rate @3 :UInt64;
   allowMissingFiles @4 :Bool;
+  continuous @5 :Bool;
 }
 
 struct MadeBackup {
@@ -108,6 +109,7 @@ struct MadeBackup {
   missingFiles @5 :UInt64;
   milliseconds @6 :UInt64;
   verified @7 :Int64;
+  extra @8 :Bool;
 }
 
 struct PushApp {

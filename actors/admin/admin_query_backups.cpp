@@ -41,6 +41,8 @@ bool admin_query_state::admit(const change_operations& x) {
     return false;
   auto schedules = x.what == change_operations::verb::schedule && !x.plan.target.empty();
   auto usable = schedules ? endpoint_->check_backup_target(x.plan.target) : status{};
+  if (auto code = dir_->refusal_for(record::format_with_shipping); schedules && x.plan.continuous && code != ec::none)
+    usable = {code, "continuous backup needs disk format " + std::to_string(record::format_with_shipping) + " on all nodes"};
   if (x.what == change_operations::verb::take_over)
     usable = check_takeover(*dir_);
   if (!usable.ok())
@@ -66,6 +68,8 @@ void admin_query_state::ask(const admin::ask_backups&) {
     return;
   auto known = dir_->operations();
   auto shown = core::describe_backups(known);
+  auto shipping = endpoint_->describe_shipping();
+  shown.insert(shown.end() - 1, shipping.begin(), shipping.end()); // The list of backups is last.
   shown.insert(shown.begin(),
                core::describe_incarnation(dir_->standing().value_or(standing{}), known.takeover));
   answer(std::move(shown));
@@ -89,15 +93,16 @@ void admin_query_state::ask(const admin::backup_step& x) {
   using verb = admin::backup_step::verb;
   if (dir_->replicas.empty())
     return take_step(shard_set{}.set());
-  if (x.what != verb::hold && x.what != verb::release) {
+  if (x.what != verb::hold && x.what != verb::release && x.what != verb::cut) {
     shard_set led;
     for (size_t i = 0; i < shard_count; ++i)
       led[i] = dir_->groups[i].leader == dir_->self.value;
     return take_step(led);
   }
+  auto order = x.what == verb::cut ? hold_order::verb::settle : x.what == verb::release ? hold_order::verb::release : hold_order::verb::hold;
   missing_ = shard_count;
   for (size_t i = 0; i < shard_count; ++i)
-    detail::send_home(self, dir_->replicas[i], hold_order{x.id, x.what == verb::release});
+    detail::send_home(self, dir_->replicas[i], hold_order{x.id, order});
   wait(limits::report_within);
 }
 
@@ -111,6 +116,7 @@ void admin_query_state::take_step(shard_set shards) {
   admin::backup_part part{shards};
   auto done = endpoint_->take_backup_step(std::get<admin::backup_step>(question_), part);
   part.time = now_of(self).wall;
+  part.beat = dir_->backlog->beat();
   if (done.ok())
     return answer(std::move(part));
   refuse(done.code, "node " + std::to_string(dir_->self.value) + ": " + done.text);

@@ -99,6 +99,7 @@ void peer_state::flush_soon() {
 void peer_state::flush(bool confirm) {
   flushing_ = false;
   link_->belong_to(dir_->founded_with, dir_->incarnation_id);
+  link_->carry_beat(dir_->backlog->beat());
   for (auto& bytes : link_->take(now_of(self).steady, confirm))
     self->send(exchange_, std::string{bytes.bytes()});
   report();
@@ -107,6 +108,8 @@ void peer_state::flush(bool confirm) {
 // -- in ---------------------------------------------------------------------------------
 
 void peer_state::hear(peer_frame& x) {
+  if (x.incarnation == dir_->incarnation_id)
+    dir_->backlog->raise_beat(x.beat); // Before anything can follow from the frame.
   auto disk = x.disk;
   auto what = link_->hear(std::move(x), now_of(self).steady);
   if (what.renewed) {

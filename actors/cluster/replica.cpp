@@ -25,6 +25,7 @@ void replica_state::start(group_id id, const cluster_map& map, uint64_t life, di
   options.writer = dir_->next_writer();
   options.life = life;
   options.turns = dir_->copy_turns;
+  options.backlog = dir_->backlog;
   options.seed = random_number();
   core_.emplace(std::move(options), *disk_);
   core_->assign(map);
@@ -112,8 +113,10 @@ void replica_state::handle(const drains& x) {
 void replica_state::handle(const hold_order& x) {
   holders_.emplace(++tickets_, caf::actor_cast<admin_query_actor>(self->current_sender()));
   core::replica_actions out;
-  if (x.release)
+  if (x.what == hold_order::verb::release)
     core_->release(x.id, tickets_, now(), out);
+  else if (x.what == hold_order::verb::settle)
+    core_->settle(tickets_, now(), out);
   else
     core_->hold(x.id, tickets_, now(), out);
   carry_out(std::move(out));
@@ -204,6 +207,7 @@ void replica_state::tell_role(const raft::role& x) {
   log::debug("event=role shard={} leader={} term={}", id_.value, x.leader.value, x.term);
   leads what{x.kind == raft::role_kind::unknown ? node_id{} : x.leader, x.term};
   dir_->groups[id_.value].leader = what.leader.value;
+  dir_->groups[id_.value].own_term = x.kind == raft::role_kind::leader ? x.term : 0;
   if (id_ == map_group)
     self->send(dir_->controller, what);
   else

@@ -86,7 +86,7 @@ void journal_state::flush() {
   dir->journal_gauges.begin_write(begun);
   auto done = behind_.empty() ? status{} : disk->write_behind(behind_);
   if (done.ok() && !batch_.empty())
-    done = disk->write(batch_, space);
+    done = write(batch_, space);
   if (done.code == ec::storage_full)
     write_what_frees();
   if (!done.ok())
@@ -106,6 +106,11 @@ void journal_state::flush() {
   writers_.clear();
 }
 
+/// In a cluster the replicas fill the backlog, when a majority has an entry.
+status journal_state::write(std::span<const effect> batch, store::space from) const {
+  return dir->replicas.empty() ? dir->backlog->write(*disk, batch, from) : disk->write(batch, from);
+}
+
 /// A writer that is refused for another append of the batch writes nothing.
 void journal_state::write_what_frees() {
   std::erase_if(freeing_, [this](const auto& x) { return writers_[x.first].needs_room; });
@@ -113,7 +118,7 @@ void journal_state::write_what_frees() {
   batch.reserve(freeing_.size());
   for (auto [writer, index] : freeing_)
     batch.push_back(std::move(batch_[index]));
-  if (!batch.empty() && disk->write(batch, store::space::reserve).ok())
+  if (!batch.empty() && write(batch, store::space::reserve).ok())
     for (auto [writer, index] : freeing_)
       writers_[writer].droppable = true;
 }

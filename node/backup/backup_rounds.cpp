@@ -5,7 +5,6 @@
 #include "schema/text/utc.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace parley {
@@ -20,7 +19,7 @@ public:
   }
 
   status run(taken_backup& out) {
-    auto done = prepare();
+    auto done = prepare(out.manifest);
     if (done.ok())
       done = hold(out);
     if (done.ok())
@@ -33,46 +32,27 @@ public:
 
 private:
   using verb = admin::backup_step::verb;
-  using parts = std::map<node_id, admin::backup_part>;
+  using parts = node_parts;
 
-  /// Collects the answers of all nodes, and returns the first refusal.
   status ask(verb what, parts& out) {
     order_.what = what;
-    status result;
-    for (auto& x : with_.ask(nodes_, order_).items) {
-      auto reply = admin::decode_reply(x.reply).value_or(admin::reply{});
-      auto error = std::get_if<admin::error>(&reply.body);
-      auto is_silent = error != nullptr && error->code == ec::unresponsive;
-      if (auto part = std::get_if<admin::backup_part>(&reply.body))
-        out[x.node] = std::move(*part);
-      else if (error == nullptr)
-        result = {ec::internal, "node " + std::to_string(x.node.value) + " gives no known answer"};
-      else if (result.ok() && !(is_silent && what == verb::prepare)) // It may lead nothing.
-        result = {is_silent ? ec::retry : error->code, std::string{error->text}};
-    }
-    return result;
+    return ask_round(with_.ask, nodes_, order_, clock_, out);
   }
 
-  /// Returns an error unless each shard is in exactly one part.
-  static status check_cover(const parts& all, const std::string& otherwise) {
-    for (size_t shard = 0; shard < shard_count; ++shard)
-      if (std::ranges::count_if(all, [shard](auto& x) { return x.second.shards[shard]; }) != 1)
-        return {ec::retry, "shard " + std::to_string(shard) + " " + otherwise};
-    return {};
-  }
-
-  status prepare() {
+  status prepare(backup_manifest& out) {
     parts led;
     auto done = ask(verb::prepare, led);
-    for (auto& [node, part] : led)
+    for (auto& [node, part] : led) {
       nodes_.push_back(node);
+      out.after = std::max(out.after, part.after);
+    }
     return done.ok() ? check_cover(led, "has no leader that answers") : done;
   }
 
   status hold(taken_backup& out) {
     parts held;
     parts confirmed;
-    out.manifest.time = wall_clock();
+    out.manifest.time = clock_.now();
     auto began = std::chrono::steady_clock::now();
     auto done = ask(verb::hold, held);
     out.held = std::chrono::duration_cast<std::chrono::microseconds>(
@@ -85,6 +65,7 @@ private:
     for (auto& [node, part] : confirmed) {
       part.shards &= held[node].shards;
       out.manifest.until = std::max(out.manifest.until, held[node].time);
+      out.manifest.beat = std::max(out.manifest.beat, held[node].beat);
     }
     return check_cover(confirmed, "did not hold until all others did");
   }
@@ -116,6 +97,7 @@ private:
 
   const backup_rounds& with_;
   admin::backup_step order_;
+  median_clock clock_;
   std::vector<node_id> nodes_; ///< Those that are prepared.
 };
 

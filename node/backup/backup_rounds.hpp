@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/admin.hpp"
+#include "node/backup/node_round.hpp"
 #include "schema/backup.hpp"
 
 #include <functional>
@@ -11,8 +11,7 @@ namespace parley {
 
 /// The surroundings of take_backup().
 struct backup_rounds {
-  /// Puts a step to these nodes, or to all if there are none, and waits for their answers.
-  std::function<admin::node_answers(const std::vector<node_id>&, const admin::backup_step&)> ask;
+  step_asker ask;
 
   /// Is told how far all nodes together have come.
   std::function<void(uint64_t read, uint64_t uploaded)> show;
@@ -22,7 +21,7 @@ struct backup_rounds {
 
 /// The result of one attempt.
 struct taken_backup {
-  backup_manifest manifest; ///< It has only the times and the shards.
+  backup_manifest manifest; ///< It has only the times, the beats and the shards.
   std::chrono::microseconds held{};
 };
 

@@ -16,7 +16,7 @@ std::optional<admin::cluster_backup> due_backup_job(const operations& x, time_us
   };
   time_us last = 0;
   for (auto& made : x.backups)
-    if (made.target == x.schedule.target)
+    if (made.target == x.schedule.target && !made.extra)
       last = made.time;
   std::chrono::seconds every{x.schedule.every};
   if (has_passed(last, every)
@@ -27,6 +27,15 @@ std::optional<admin::cluster_backup> due_backup_job(const operations& x, time_us
       && has_passed(x.verify_failure.time, limits::verify_again_after))
     return admin::cluster_backup{verb::verify, x.schedule};
   return std::nullopt;
+}
+
+bool is_extra_backup_due(const operations& x, time_us since, time_us now) {
+  auto failed = x.backup_failure.time;
+  return since != 0 && (failed < since || std::chrono::microseconds{std::abs(now - failed)} >= limits::backup_again_after);
+}
+
+time_us newest_backup_in(const operations& x) {
+  return x.backups.empty() ? 0 : x.backups.back().time;
 }
 
 } // namespace parley

@@ -3,9 +3,7 @@
 #include "actors/log.hpp"
 #include "node/backup/backup_pace.hpp"
 #include "persistence/backup/cluster/shard_upload.hpp"
-#include "schema/identity.hpp"
 #include "schema/limits/backups.hpp"
-#include "schema/limits/disk.hpp"
 
 #include <atomic>
 #include <optional>
@@ -13,18 +11,6 @@
 #include <utility>
 
 namespace parley {
-
-std::string backup_context::name_of_key() const {
-  return key.empty() ? "" : derive_secret(key, "name of a backup key");
-}
-
-status backup_context::check(const std::string& target) const {
-  if (local.cipher && key.empty())
-    return {ec::forbidden, "an encrypted node writes no plain backup: start all nodes with the same"
-                           " --backup-key"};
-  std::unique_ptr<object_store> unused;
-  return open_object_store(target, s3, {}, unused);
-}
 
 /// Uploads the shards of one snapshot on a few threads.
 class backup_share::upload {
@@ -75,7 +61,7 @@ public:
 private:
   void upload_shards() {
     upload_source from{
-      *moment_, [this](shard_id shard, const file_ref& file) { return open_file(shard, file); },
+      *moment_, [this](shard_id shard, const file_ref& file) { return context_.open_file(shard, file, fetched_, stop_.get_token()); },
       [this](uint64_t read, uint64_t uploaded) { return count(read, uploaded); },
       plan_.allow_missing_files,
       [](const std::string& why) { log::warn("event=backup-object-replaced text={}", why); }};
@@ -103,25 +89,6 @@ private:
       part_.uploaded += uploaded;
     }
     return pace_.pay(read);
-  }
-
-  part_reader open_file(shard_id shard, const file_ref& file) {
-    if (!context_.files->has(file) && context_.bucket)
-      return [&bucket = *context_.bucket, shard, file,
-              copy = std::string{}](uint64_t part, std::string& bytes) mutable {
-        auto found = copy.empty() ? bucket.find(shard, file, copy) : status{};
-        return found.ok() ? bucket.get(copy, file, part, bytes) : found;
-      };
-    if (!context_.files->has(file) && context_.local.fetch_files)
-      std::call_once(fetched_, [this] { fetch_missing_files(); });
-    return parts_on_disk(*context_.files, file);
-  }
-
-  /// A leader that was just elected may lack the newest files.
-  void fetch_missing_files() {
-    for (auto has_ended = context_.local.fetch_files();
-         !has_ended() && pause_for(limits::backup_looks_every, stop_.get_token());)
-      continue;
   }
 
   const backup_context& context_;
@@ -164,9 +131,7 @@ status backup_share::take(const admin::backup_step& x, admin::backup_part& part)
 }
 
 status backup_share::prepare(const admin::backup_step& x) {
-  if (x.key != context_.name_of_key())
-    return {ec::forbidden, "its --backup-key differs from that of the node that was asked"};
-  if (auto usable = context_.check(x.plan.target); !usable.ok())
+  if (auto usable = context_.admit(x); !usable.ok())
     return usable;
   drop();
   current_ = std::make_unique<upload>(context_, x);

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "persistence/backup/node/backup_writer.hpp"
-#include "persistence/objects/file_bucket.hpp"
+#include "node/backup/backup_context.hpp"
 #include "schema/admin.hpp"
 
 #include <chrono>
@@ -10,25 +9,6 @@
 #include <vector>
 
 namespace parley {
-
-/// This node's store, files and S3 settings.
-struct backup_context {
-  backup_source local;
-  std::shared_ptr<file_store> files;
-  std::shared_ptr<file_bucket> bucket; ///< Null without --files.
-  s3_options s3;
-  std::string key; ///< Empty without --backup-key.
-
-  object_place place_of(const std::string& target) const {
-    return {target, s3, key};
-  }
-
-  /// Tells keys apart, and reveals nothing of them.
-  std::string name_of_key() const;
-
-  /// Returns why this node cannot write backups there. Sends no request.
-  status check(const std::string& target) const;
-};
 
 /// This node's share of a cluster backup: the shards that it led at the backup's moment.
 ///

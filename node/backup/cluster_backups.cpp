@@ -35,11 +35,11 @@ void show_backup(const made_backup& x, admin::backup_status& on) {
 
 cluster_backups::cluster_backups(backup_context context, admin_endpoint_ptr endpoint)
     : context_(std::move(context)), endpoint_(std::move(endpoint)), dir_(*endpoint_->dir),
-      share_(context_) {
+      share_(context_), shipping_(context_, dir_) {
   // nop
 }
 
-status cluster_backups::begin_job(admin::cluster_backup job, bool is_scheduled) {
+status cluster_backups::begin_job(admin::cluster_backup job, cause why) {
   if (job.what > job_verb::verify)
     return {ec::unsupported, std::string{text_of(ec::unsupported)}};
   auto known = dir_.operations();
@@ -50,7 +50,7 @@ status cluster_backups::begin_job(admin::cluster_backup job, bool is_scheduled) 
   if (job.plan.target.empty())
     return {ec::malformed, "there is no schedule: name a target"};
   // A scheduled job meets the same error on its thread, and notes it there.
-  if (auto usable = context_.check(job.plan.target); !usable.ok() && !is_scheduled)
+  if (auto usable = context_.check(job.plan.target); !usable.ok() && why == cause::order)
     return usable;
   std::lock_guard lock{mutex_};
   if (stopped_.stop_requested())
@@ -59,7 +59,7 @@ status cluster_backups::begin_job(admin::cluster_backup job, bool is_scheduled) 
     return {ec::forbidden, "this node makes or verifies a cluster backup now"};
   endpoint_->cluster_backups->write([&job](auto& x) { x.verifies = job.what == job_verb::verify; });
   job_ = std::jthread{
-    [this, job, is_scheduled](const std::stop_token& stop) { run(job, is_scheduled, stop); }};
+    [this, job, why](const std::stop_token& stop) { run(job, why, stop); }};
   return {};
 }
 
@@ -75,25 +75,49 @@ status cluster_backups::take(const admin::backup_step& x, admin::backup_part& pa
   if (x.what == admin::backup_step::verb::prepare && x.id != attempt_
       && endpoint_->cluster_backups->now().is == job_state::running)
     return {ec::conflict, "it makes or verifies a cluster backup now"};
+  if (x.what >= admin::backup_step::verb::cut)
+    return shipping_.take(x, part);
+  part.after = shipping_.state_at(x.plan.target).value_or(shipping_state{}).beat;
   return share_.take(x, part);
 }
 
+void cluster_backups::lead_shipping(const backup_plan& schedule) {
+  auto term = dir_.groups[0].own_term.load();
+  auto known = shipping_.state_at(schedule.target);
+  if (!known || (term == 0 && !dir_.replicas.empty()))
+    lead_.reset();
+  else if (!lead_ || !lead_->is_for(schedule.target, term))
+    lead_.emplace(context_, dir_, asker(), schedule.target, term, *known);
+}
+
 void cluster_backups::look_after() {
+  auto known = dir_.operations();
   share_.look_after();
+  shipping_.look_after();
+  lead_shipping(known.schedule);
   auto now = std::chrono::steady_clock::now();
   if (endpoint_->cluster_backups->now().is == job_state::running)
     scheduled_at_ = now; // The result needs a moment to reach this node's copy of the settings.
   if (!dir_.is_leader_of({0}) || dir_.draining || now < scheduled_at_ + limits::backup_jobs_apart)
     return;
-  auto job = due_backup_job(dir_.operations(), wall_clock());
+  if (lead_ && lead_->is_starting())
+    return;
+  auto job = due_backup_job(known, wall_clock());
+  auto why = cause::schedule;
+  auto chain_waits_since = lead_ ? lead_->wants_backup_since(newest_backup_in(known)) : 0;
+  if ((!job || job->what == job_verb::verify) && is_extra_backup_due(known, chain_waits_since, wall_clock())) {
+    job = {job_verb::create, known.schedule};
+    why = cause::new_chain;
+  }
   if (!job)
     return;
   scheduled_at_ = now;
-  if (auto begun = begin_job(*job, true); !begun.ok())
+  if (auto begun = begin_job(*job, why); !begun.ok())
     log::error("event=backup-failed text={}", begun.text);
 }
 
 void cluster_backups::stop() {
+  lead_.reset();
   std::unique_lock lock{mutex_};
   stopped_.request_stop();
   auto ending = std::move(job_);
@@ -106,7 +130,16 @@ frame cluster_backups::ask(const admin::request_body& what) const {
   return ask_node(endpoint_, what, {"this node", admin::key_kind::node});
 }
 
-void cluster_backups::run(const admin::cluster_backup& job, bool is_scheduled,
+step_asker cluster_backups::asker() const {
+  return [this](const std::vector<node_id>& nodes, const admin::backup_step& step) {
+    auto bytes = ask(admin::at_nodes{nodes, admin::encode(admin::request{1, step})});
+    auto reply = admin::decode_reply(bytes);
+    auto answers = std::get_if<admin::node_answers>(&reply->body);
+    return answers != nullptr ? *answers : admin::node_answers{{{dir_.self, bytes}}};
+  };
+}
+
+void cluster_backups::run(const admin::cluster_backup& job, cause why,
                           const std::stop_token& stop) {
   auto began = wall_clock();
   auto verifies = job.what == job_verb::verify;
@@ -115,7 +148,7 @@ void cluster_backups::run(const admin::cluster_backup& job, bool is_scheduled,
   if (done.ok())
     done = backup_target::open(context_.place_of(job.plan.target), stop, target);
   if (done.ok())
-    done = verifies ? verify(job.plan, *target, stop) : create(job.plan, *target, stop);
+    done = verifies ? verify(job.plan, *target, stop) : create(job.plan, why, *target, stop);
   auto is_cancelled = !done.ok() && endpoint_->cluster_backups->is_cancelled();
   if (is_cancelled)
     done.text = verifies ? "the verification was cancelled" : "the backup was cancelled";
@@ -124,7 +157,7 @@ void cluster_backups::run(const admin::cluster_backup& job, bool is_scheduled,
   else if (!done.ok())
     log::error("event=backup-failed text={}", done.text);
   // Another job notes its own result. The schedule needs a cancelled job's note for its pause.
-  if (!done.ok() && done.code != ec::conflict && (!is_cancelled || is_scheduled))
+  if (!done.ok() && done.code != ec::conflict && (!is_cancelled || why != cause::order))
     note({.what = verifies ? change_operations::verb::note_verified
                            : change_operations::verb::note_backup,
           .failure = done.text});
@@ -148,12 +181,6 @@ void cluster_backups::note(const change_operations& x) const {
 
 status cluster_backups::take_with_retries(const backup_plan& plan, const std::stop_token& stop,
                                           taken_backup& out) {
-  auto ask_nodes = [this](const std::vector<node_id>& nodes, const admin::backup_step& step) {
-    auto bytes = ask(admin::at_nodes{nodes, admin::encode(admin::request{1, step})});
-    auto reply = admin::decode_reply(bytes);
-    auto answers = std::get_if<admin::node_answers>(&reply->body);
-    return answers != nullptr ? *answers : admin::node_answers{{{dir_.self, bytes}}};
-  };
   auto show = [this](uint64_t read, uint64_t uploaded) {
     endpoint_->cluster_backups->write([read, uploaded](admin::backup_status& x) {
       x.done = read;
@@ -162,7 +189,7 @@ status cluster_backups::take_with_retries(const backup_plan& plan, const std::st
   };
   for (unsigned tries = 1;; ++tries) {
     attempt_ = random_number();
-    auto done = take_backup({ask_nodes, show, stop},
+    auto done = take_backup({asker(), show, stop},
                             {.id = attempt_, .plan = plan, .key = context_.name_of_key()}, out);
     if (done.code != ec::retry || tries == limits::backup_attempts)
       return done;
@@ -172,17 +199,18 @@ status cluster_backups::take_with_retries(const backup_plan& plan, const std::st
   }
 }
 
-status cluster_backups::create(const backup_plan& plan, backup_target& target,
+status cluster_backups::create(const backup_plan& plan, cause why, backup_target& target,
                                const std::stop_token& stop) {
   auto by = dir_.standing();
   if (!by)
     return {ec::retry, "this node has not joined its cluster yet"};
+  auto began = wall_clock();
   taken_backup taken;
   std::vector<std::string> damaged;
   auto done = target.admit(*by, damaged);
-  for (auto& why : damaged)
+  for (auto& damage : damaged)
     if (done.ok())
-      log::warn("event=backup-skipped text={}", why);
+      log::warn("event=backup-skipped text={}", damage);
   if (done.ok())
     done = take_with_retries(plan, stop, taken);
   auto& manifest = taken.manifest;
@@ -193,6 +221,7 @@ status cluster_backups::create(const backup_plan& plan, backup_target& target,
   }
   if (!done.ok())
     return done;
+  manifest.extra = why == cause::new_chain;
   manifest.format = dir_.format;
   manifest.deployment = by->deployment;
   manifest.incarnation = by->self;
@@ -201,7 +230,7 @@ status cluster_backups::create(const backup_plan& plan, backup_target& target,
   if (auto written = target.write(manifest); !written.ok())
     return written;
   auto made = summary_of(manifest, plan.target);
-  made.milliseconds = milliseconds_since(made.time);
+  made.milliseconds = milliseconds_since(began);
   log::info("event=cluster-backup-made time={} bytes={} uploaded={} missing={} held-us={} ms={}",
             in_utc(made.time), made.bytes, made.uploaded, made.missing_files, taken.held.count(),
             made.milliseconds);
@@ -219,7 +248,8 @@ status cluster_backups::create(const backup_plan& plan, backup_target& target,
 void cluster_backups::drop_old(const backup_plan& plan, const standing& by,
                                backup_target& target) const {
   auto is_in_touch = [this] { return dir_.replicas.empty() || dir_.groups[0].leader != 0; };
-  auto pruned = prune(target, {by, plan.keep, wall_clock(), is_in_touch});
+  auto shipping = shipping_.state_at(plan.target);
+  auto pruned = prune(target, {by, plan.keep, wall_clock(), is_in_touch, shipping ? shipping->beat : UINT64_MAX});
   if (pruned.ok() || pruned.code == ec::stopping)
     return;
   log::warn("event=backups-not-pruned text={}", pruned.text);
@@ -231,11 +261,12 @@ status cluster_backups::verify(const backup_plan& plan, backup_target& target,
                                const std::stop_token& stop) {
   stored_backup newest{target, {}};
   std::vector<std::string> damaged;
-  if (auto read = target.read_newest(0, newest.manifest, damaged); !read.ok())
+  if (auto read = choose_restore({}, newest, damaged); !read.ok())
     return read;
   if (!damaged.empty())
     return {ec::file_damaged, damaged.front() + ": make a new backup"};
   auto made = summary_of(newest.manifest, plan.target);
+  made.time = newest.backup_time;
   auto& board = *endpoint_->cluster_backups;
   board.write([&made](admin::backup_status& x) { show_backup(made, x); });
   backup_pace pace{plan.rate, stop};

@@ -64,7 +64,8 @@ backup_plan read_backup_plan(const route_input& x) {
   return {.target = x.text("target"),
           .keep = x.in.get<uint32_t>("keep"),
           .rate = x.in.get<uint64_t>("rate", limits::backup_rate),
-          .allow_missing_files = x.in.get<bool>("allow_missing_files")};
+          .allow_missing_files = x.in.get<bool>("allow_missing_files"),
+.continuous = x.in.get<bool>("continuous")};
 }
 
 admin::request_body change_settings(change_operations x) {

@@ -1,9 +1,9 @@
 #include "node/options/options_objects.hpp"
 
 #include "persistence/objects/s3_settings.hpp"
-#include "schema/json/times.hpp"
 #include "tools/cli/restore_choice.hpp"
 #include "tools/cli/s3_options.hpp"
+#include "schema/json/times.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -38,15 +38,7 @@ void add_object_options(CLI::App& app, object_options& out) {
       "the same on all founders")
     ->type_name("TARGET")
     ->check(is_target);
-  app
-    .add_option_function<std::string>(
-      "--restore-before",
-      [&out](const std::string& text) {
-        if (auto wrong = wire::read_moment(text, out.restore_before); !wrong.empty())
-          throw CLI::ValidationError{"--restore-before", wrong};
-      },
-      "Takes the newest backup before this time instead, as in 2026-12-29T06:00Z")
-    ->type_name("TIME");
+  cli::add_restore_moments(app, "--restore-", out.restore_before, out.restore_moment, wire::read_moment);
   cli::add_restore_choice(app, "--restore-as", out.restore_choice);
 }
 
@@ -57,6 +49,8 @@ std::string check_object_options(const object_options& x, bool is_encrypted) {
     return "--files-key needs --files";
   if (x.restore.empty() && x.restore_before != 0)
     return "--restore-before needs --restore";
+  if (x.restore.empty() && x.restore_moment != 0)
+    return "--restore-moment needs --restore";
   if (x.restore.empty() && x.restore_choice != restore_as::undecided)
     return "--restore-as needs --restore";
   if (x.s3.credentials.empty() && x.s3.role.empty() && x.s3.external_id.empty())

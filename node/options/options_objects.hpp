@@ -22,7 +22,8 @@ struct object_options {
   std::filesystem::path files_key;
   uint64_t file_cache_mib = limits::file_cache_bytes >> 20;
   std::string restore;        ///< Empty: a new node begins without data.
-  time_us restore_before = 0; ///< 0: the newest backup.
+  time_us restore_before = 0; ///< 0: the newest moment.
+  time_us restore_moment = 0;
   restore_as restore_choice = restore_as::undecided;
 };
 

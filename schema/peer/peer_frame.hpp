@@ -63,6 +63,7 @@ struct peer_frame {
   node_id to{};                            ///< 0: whoever listens.
   uint64_t founded_with = 0;               ///< As in the sender's record::node_identity.
   uint64_t incarnation = 0;                ///< The id of the sender's.
+  uint64_t beat = 0; ///< The highest that has reached the sender; see change_backlog.hpp.
 };
 
 frame encode(const peer_frame& x);

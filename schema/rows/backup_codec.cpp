@@ -6,6 +6,7 @@ namespace parley {
 
 PARLEY_CODEC(backup_manifest, backup_schema::Manifest, decode_manifest)
 PARLEY_CODEC(backup_piece, backup_schema::Piece, decode_piece)
+PARLEY_CODEC(shipment, backup_schema::Shipment, decode_shipment)
 PARLEY_CODEC(shard_index, backup_schema::ShardIndex, decode_shard_index)
 
 } // namespace parley

@@ -4,6 +4,7 @@
 #include "schema/limits/raft.hpp"
 #include "schema/peer.capnp.h"
 
+#include <capnp/any.h>
 #include <lz4.h>
 
 namespace parley {
@@ -47,19 +48,47 @@ std::optional<frame> unpack(const frame& entry) {
     });
 }
 
-} // namespace
+void write(capnp::List<raft::schema::Entry::Row>::Builder out, std::span<const effect> effects) {
+  capnp::uint i = 0;
+  for (auto& x : effects)
+    for (auto& y : x.rows)
+      write(out[i++], y);
+}
 
-frame encode_effects(std::span<const effect> effects) {
-  return build<raft::schema::Entry>([effects](raft::schema::Entry::Builder out) {
+/// Without a beat the entry has the bytes that it had before there were stamps.
+template <class Root, class Fill>
+frame build_stamped(uint64_t beat, Fill fill) {
+  if (beat == 0)
+    return build<Root>(fill);
+  return build<raft::schema::StampedEntry>([beat, &fill](raft::schema::StampedEntry::Builder out) {
+    out.setBeat(beat);
+    fill(capnp::AnyStruct::Builder{kj::mv(out)}.as<Root>());
+  });
+}
+
+frame encode_stamped(std::span<const effect> effects, uint64_t beat) {
+  return build_stamped<raft::schema::Entry>(beat, [effects](raft::schema::Entry::Builder out) {
     size_t count = 0;
     for (auto& x : effects)
       count += x.rows.size();
-    auto rows = out.initRows(static_cast<capnp::uint>(count));
-    capnp::uint i = 0;
-    for (auto& x : effects)
-      for (auto& y : x.rows)
-        write(rows[i++], y);
+    write(out.initRows(static_cast<capnp::uint>(count)), effects);
   });
+}
+
+} // namespace
+
+frame encode_effects(std::span<const effect> effects) {
+  return encode_stamped(effects, 0);
+}
+
+frame make_entry(std::span<const effect> effects, uint64_t beat) {
+  auto entry = encode_stamped(effects, beat);
+  return entry.size_bytes() >= limits::raft_packed_from ? pack(entry) : entry;
+}
+
+uint64_t beat_of(const frame& entry) {
+  auto read = [](raft::schema::StampedEntry::Reader in) { return std::optional{in.getBeat()}; };
+  return with_root<raft::schema::StampedEntry>(entry.bytes(), read).value_or(0);
 }
 
 frame pack(const frame& entry) {
@@ -72,7 +101,7 @@ frame pack(const frame& entry) {
     LZ4_compress_default(entry.bytes().data(), packed.data(), as_int(size), as_int(packed.size()));
   if (length <= 0)
     return entry; // It would not be smaller.
-  return build<raft::schema::PackedEntry>([&](raft::schema::PackedEntry::Builder out) {
+  return build_stamped<raft::schema::PackedEntry>(beat_of(entry), [&](raft::schema::PackedEntry::Builder out) {
     out.setBytes(as_data({packed.data(), static_cast<size_t>(length)}));
     out.setSize(static_cast<uint32_t>(size));
   });

@@ -30,7 +30,7 @@ foreach(FILE ${FILES})
 endforeach()
 
 # By a real Prometheus, on a real terminal, by other implementations of HTTP and WebSocket, and with
-# the doubles of push/install.sh. tools/checks/operating.sh runs three of operate/ against SeaweedFS.
+# the doubles of push/install.sh. tools/checks/operating.sh runs some of operate/ against SeaweedFS.
 file(GLOB FILES RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS */*_test.py)
 list(TRANSFORM FILES REPLACE "\\.py$" "")
 list(REMOVE_ITEM FILES http/api_document_test)

@@ -148,14 +148,15 @@ class Node:
 class Cluster:
     """Nodes that have agreed on the newest format."""
 
-    def __init__(self, *options: str, size: int = 3) -> None:
+    def __init__(self, *options: str, size: int = 3, programs: tuple[str, ...] = ()) -> None:
         self.place = tempfile.TemporaryDirectory(prefix="parley-http-")
         key = f"{self.place.name}/cluster.key"
         with open(key, "w", encoding="utf-8") as file:
             file.write(secrets.token_hex(32))
         all_of_them = ",".join(f"{i}=127.0.0.1:{free_port()}" for i in range(1, size + 1))
         self.nodes = [Node("--node", str(i), "--nodes", all_of_them, "--cluster-key", key,
-                           "--user-rate", "0", *options) for i in range(1, size + 1)]
+                           "--user-rate", "0", *options, program=program)
+                      for i, program in enumerate(programs or [PARLEYD] * size, 1)]
         for node in self.nodes:
             while node.operate("GET", "webhooks").status != 200:
                 time.sleep(0.02)

@@ -109,7 +109,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/shard/subscriptions\.hpp", {"tsl", "boost"}),  # And each login, for each chat.
     (r"actors/core/inbox/delivery/conversation_list\.hpp", {"boost"}),
     # They carry the store.
-    (r"actors/(storage/\w+|cluster/replica|spawn)\.[ch]pp", {"persistence"}),
+    (r"actors/(storage/\w+|cluster/replica|directory|spawn)\.[ch]pp", {"persistence"}),
     # AES and SHA-256 by the processor's own instructions.
     (r"persistence/(disk_cipher|files/file_completion)\.cpp", {"openssl"}),
     (r"actors/chat/hasher\.cpp", {"sodium"}),  # Argon2id in a pool of its own.

@@ -204,6 +204,7 @@ void link::pack(std::vector<frame>& out) {
     peer_frame next{self_.cluster, self_.node, link_, ++number_, heard_link_,
                     taken_,        {},         {},    self_.disk};
     next.to = other_;
+    next.beat = beat_;
     next.founded_with = self_.founded_with;
     next.incarnation = self_.incarnation;
     size_t bytes = 0;

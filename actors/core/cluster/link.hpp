@@ -56,6 +56,11 @@ public:
     self_.incarnation = incarnation;
   }
 
+  /// Sets the beat of continuous backup that the next frames carry.
+  void carry_beat(uint64_t beat) noexcept {
+    beat_ = beat;
+  }
+
   void connected(time now);
   void disconnected();
 
@@ -97,6 +102,7 @@ private:
 
   // What goes out.
   link_number link_;
+  uint64_t beat_ = 0;
   uint64_t number_ = 0;
   uint64_t sent_ = 0;      ///< Bytes of messages and mail on this link ...
   uint64_t confirmed_ = 0; ///< ... and those that arrived.

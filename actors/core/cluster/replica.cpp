@@ -38,6 +38,8 @@ void replica::open_group() {
     return;
   }
   caught_up_with_.reset();
+  if (options_.backlog)
+    options_.backlog->skip_to(options_.id, found.applied);
   options_.group.seed = random_();
   group_.emplace(options_.group, disk_, options_.id, std::move(found), now_);
   for (auto peer : unreachable_)
@@ -123,6 +125,8 @@ void replica::flush(raft::moment now, replica_actions& out) {
 }
 
 void replica::propose() {
+  if (!settling_.empty())
+    confirm_settled();
   if (keeps_holding())
     return;
   if (heir_)
@@ -142,9 +146,7 @@ void replica::propose() {
       pending_.pop_front();
       continue;
     }
-    auto entry = encode_effects(next.effects);
-    if (entry.size_bytes() >= limits::raft_packed_from)
-      entry = pack(entry);
+    auto entry = make_entry(next.effects, options_.backlog ? options_.backlog->beat() : 0);
     auto said = group_->propose(entry, ++tokens_, now_);
     if (said == raft::verdict::busy)
       return; // Again when an earlier one has ended.
@@ -309,6 +311,8 @@ void replica::write(raft::output& from) {
     auto rows = raft::rows_of(options_.id, x);
     if (!rows)
       return fail("an entry of the log is damaged");
+    if (options_.backlog)
+      options_.backlog->add(options_.id, x.index, x.data, *rows, disk_);
     add(changed, *std::move(rows));
   }
   if (!changed.rows.empty())

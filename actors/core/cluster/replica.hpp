@@ -2,6 +2,7 @@
 
 #include "actors/core/cluster/copy_turns.hpp"
 #include "actors/core/mail/mail.hpp"
+#include "persistence/backup/change_backlog.hpp"
 #include "persistence/raft/group.hpp"
 #include "persistence/store.hpp"
 #include "schema/limits/cluster.hpp"
@@ -34,6 +35,7 @@ struct replica_options {
   uint64_t seed = 0; ///< Must differ between replicas and between starts.
   size_t copy_page_bytes = limits::copy_page_bytes;
   std::shared_ptr<copy_turns> turns = std::make_shared<copy_turns>(); ///< Of its node.
+  std::shared_ptr<change_backlog> backlog{}; ///< Likewise; a replica without one keeps nothing.
 };
 
 /// A load that waits in the host: the replica only says when it may be served.
@@ -98,6 +100,10 @@ public:
   /// Goes on proposing. The ticket becomes readable only if nothing was committed to the group,
   /// here or under another leader, since the ticket of hold() was.
   void release(uint64_t id, load_ticket ticket, raft::moment now, replica_actions& out);
+
+  /// Stops nothing. The ticket becomes readable when the backlog has every entry with a lower beat
+  /// than the node's that will ever be committed. It is refused if this replica does not lead.
+  void settle(load_ticket ticket, raft::moment now, replica_actions& out);
 
   // What happens.
   void tick(raft::moment now, replica_actions& out);
@@ -204,6 +210,7 @@ private:
   // Holding for a backup (replica_hold.cpp).
   bool keeps_holding();
   void end_hold();
+  void confirm_settled();
 
   // Copies of the shard (replica_copy.cpp).
   bool take_turn();
@@ -252,6 +259,7 @@ private:
     std::optional<load_ticket> unasked; ///< It waits for the proposals to end.
   };
   std::optional<backup_hold> hold_;
+  std::vector<std::pair<uint64_t, load_ticket>> settling_; ///< By the last token that they await.
 
   // Loads on their way to history.
   std::vector<load_ticket> loads_;                                     ///< Not asked about yet.

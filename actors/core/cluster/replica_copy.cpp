@@ -108,6 +108,8 @@ void replica::end_fetching() {
   out_->copies.push_back({copy_news::kind::done, copy_->from});
   auto done = *copy_;
   copy_.reset();
+  if (options_.backlog)
+    options_.backlog->skip_to(options_.id, done.applied);
   if (done.for_group && group_)
     group_->installed(true, done.applied, now_);
   else

@@ -34,6 +34,25 @@ void replica::release(uint64_t id, load_ticket ticket, raft::moment now, replica
   flush(now, out);
 }
 
+void replica::settle(load_ticket ticket, raft::moment now, replica_actions& out) {
+  if (role_.kind != raft::role_kind::leader)
+    return out.refused.push_back(ticket);
+  settling_.emplace_back(tokens_, ticket);
+  flush(now, out);
+}
+
+/// The question takes the beat to a majority, so no later leader stamps an entry with a lower one.
+void replica::confirm_settled() {
+  std::erase_if(settling_, [this](const auto& x) {
+    auto has_ended = proposed_.empty() || proposed_.begin()->first > x.first;
+    if (has_ended)
+      (group_ ? loads_ : out_->refused).push_back(x.second);
+    return has_ended;
+  });
+  if (group_)
+    confirm();
+}
+
 /// Returns true while proposals must wait.
 bool replica::keeps_holding() {
   if (hold_ && now_ >= hold_->until)

@@ -54,6 +54,7 @@ facts describe_schedule(const backup_plan& x) {
   return {{"scheduled", true},
           {"target", x.target},
           {"every", std::chrono::microseconds{std::chrono::seconds{x.every}}},
+          {"continuous", x.continuous},
           {"keep", x.keep},
           {"rate", fact::bytes{x.rate}}};
 }
@@ -70,9 +71,14 @@ ec set_schedule(const backup_plan& x, operations& to, facts& shown) {
 void note_made(const made_backup& x, uint32_t keep, operations& to) {
   auto& all = to.backups;
   all.push_back(x);
-  auto in_target = static_cast<size_t>(std::ranges::count(all, x.target, &made_backup::target));
-  for (; keep != 0 && in_target > keep; --in_target)
-    all.erase(std::ranges::find(all, x.target, &made_backup::target));
+  uint32_t newer = 0;
+  for (auto i = std::ssize(all) - 1; keep != 0 && i >= 0; --i) {
+    auto at = all.begin() + i;
+    if (at->target == x.target && newer == keep)
+      all.erase(at);
+    else if (at->target == x.target && !at->extra)
+      ++newer;
+  }
   if (all.size() > limits::backups_noted)
     all.erase(all.begin());
   to.backup_failure = {};

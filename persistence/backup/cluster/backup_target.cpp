@@ -34,7 +34,7 @@ made_backup summary_of(const backup_manifest& x, const std::string& target) {
           x.total(&shard_backup::bytes),
           x.total(&shard_backup::uploaded),
           x.total(&shard_backup::files),
-          x.total(&shard_backup::missing_files)};
+          x.total(&shard_backup::missing_files),0,0,x.extra};
 }
 
 status backup_target::open(const object_place& at, std::stop_token stop,

@@ -25,6 +25,7 @@ struct listed_backup {
 ///   shards/SHARD/NAME        a backup_piece or a shard_index, named by its hash
 ///   shards/SHARD/NAME.PART   a part of a user's file, named by the file's hash
 ///   damaged/SHARD-NAME       asks the next backup to upload that file again
+///   shipments/, changes/     see shipments.hpp
 ///   fenced/...               see fence.hpp
 ///
 /// The names of manifests sort in the order of their making: after one that a wrong clock has put

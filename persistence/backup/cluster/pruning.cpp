@@ -1,5 +1,6 @@
 #include "persistence/backup/cluster/pruning.hpp"
 
+#include "persistence/backup/cluster/shipments.hpp"
 #include "persistence/objects/file_parts.hpp"
 #include "schema/limits/backups.hpp"
 
@@ -32,6 +33,9 @@ public:
       done = forget_dropped(dropped);
     if (done.ok())
       done = drop_old(current);
+    for (auto folder : {shipments::folder, shipments::changes_folder})
+      if (done.ok() && !remaining_.empty())
+        done = remove_shipped(folder);
     status damage;
     for (uint8_t i = 0; done.ok() && !remaining_.empty() && i < shard_count; ++i)
       if (done = remove_objects({i}); is_damage(done))
@@ -69,7 +73,7 @@ private:
         continue;
       }
       if (how_.by.inherits(manifest.incarnation.id, manifest.time)) {
-        ++newer;
+        newer += manifest.extra ? 0 : 1;
         done = is_old && !is_spared(manifest) ? drop(*at) : status{};
       }
       remaining_.push_back(std::move(manifest));
@@ -124,10 +128,32 @@ private:
       auto name = path.substr(folder.size());
       if (done.ok() && !needed.contains(name)
           && (!how_.by.is_undecided() || forgotten.contains(name)))
-        done = how_.may_go_on() ? store_.remove(path)
-                                : status{ec::retry, "this node has lost touch with its cluster"};
+        done = remove(path);
     }
     return done;
+  }
+
+  bool is_needed(const shipment_name& x) const {
+    auto is_own = x.incarnation == how_.by.self.id;
+    if (is_own ? x.beat >= how_.shipping_from : how_.by.is_undecided())
+      return true;
+    return std::ranges::any_of(remaining_, [&x](const backup_manifest& backup) {
+      return backup.incarnation.id == x.incarnation && backup.after != 0 && backup.after <= x.beat;
+    });
+  }
+
+  status remove_shipped(std::string_view folder) {
+    std::vector<std::string> stored;
+    auto done = store_.list(std::string{folder}, stored);
+    for (auto& path : stored)
+      if (auto name = shipment_name::parse(path); done.ok() && (name ? !is_needed(*name) : path.ends_with(".partial")))
+        done = remove(path);
+    return done;
+  }
+
+  status remove(const std::string& path) {
+    return how_.may_go_on() ? store_.remove(path)
+                            : status{ec::retry, "this node has lost touch with its cluster"};
   }
 
   backup_target& target_;

@@ -4,6 +4,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/backups.hpp"
 #include "schema/limits/raft.hpp"
+#include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 
 #include <algorithm>
@@ -158,6 +159,11 @@ private:
 status upload_shard(const upload_source& from, shard_id shard, backup_target& to,
                     shard_backup& out) {
   out = {};
+  std::optional<std::string> applied;
+  if (auto read = read_row(from.rows, keys::applied(shard), applied); !read.ok())
+    return read;
+  if (applied)
+    out.position = record::decode<record::counter>(*applied).value_or(record::counter{}).value;
   return shard_uploader{from, shard, to, out}.run();
 }
 

@@ -102,4 +102,21 @@ BOOST_FIXTURE_TEST_CASE(neither_another_target_nor_a_wrong_clock_holds_a_backup_
   BOOST_TEST(due(1min) == "create");
 }
 
+BOOST_FIXTURE_TEST_CASE(an_extra_backup_waits_only_for_its_own_failure_and_puts_off_no_other, hourly) {
+  known.backup_failure.time = at(10min);
+  BOOST_TEST(is_extra_backup_due(known, at(11min), at(11min)));
+  BOOST_TEST(!is_extra_backup_due(known, at(9min), at(11min)));
+  known.backups.push_back({.target = "/backups", .time = at(50min), .extra = true});
+  BOOST_TEST(due(60min) == "create");
+}
+
+BOOST_AUTO_TEST_CASE(the_middle_clock_counts_even_if_the_own_one_is_ahead) {
+  median_clock clock;
+  clock.adjust({at(3min), at(0s), at(-2min)}, at(3min), at(3min + 1s));
+  auto before = wall_clock();
+  auto own = clock.now() + std::chrono::microseconds{3min + 1s}.count();
+  BOOST_TEST(before <= own);
+  BOOST_TEST(own <= wall_clock());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

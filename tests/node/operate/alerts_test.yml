@@ -21,6 +21,7 @@ tests:
       - {series: 'parley_files_lost{instance="a"}', values: '0 1x200'}
       - {series: 'parley_build_info{instance="a", version="1"}', values: '1x200'}
       - {series: 'parley_backup_verify_failed{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_backup_lag_seconds{instance="a"}', values: '3 90x200'}
       - {series: 'parley_backup_failed{instance="a"}', values: '0 1x200'}
       - {series: 'parley_restore_undecided{instance="a"}', values: '0 1x200'}
       - {series: 'parley_settings_differ{instance="a"}', values: '0 1x200'}
@@ -57,6 +58,7 @@ tests:
           - {labels: '{alertname="ParleyBackupOld"}', value: 1}
           - {labels: '{alertname="ParleyBackupNotVerified"}', value: 1}
           - {labels: '{alertname="ParleyBackupFailed"}', value: 1}
+          - {labels: '{alertname="ParleyBackupLags"}', value: 1}
           - {labels: '{alertname="ParleyRestoreUndecided"}', value: 1}
           - {labels: '{alertname="ParleySettingsDiffer"}', value: 1}
           - {labels: '{alertname="ParleyUploadsRefused"}', value: 1}

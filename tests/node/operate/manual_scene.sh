@@ -49,6 +49,15 @@ eventually() { # COMMAND...
   until "$@" >/dev/null 2>&1; do sleep 0.05; done
 }
 
+# Prints a second after now, once continuous backup has shipped it.
+shipped_moment() {
+  local at=$((EPOCHSECONDS + 1)) pattern='"shipped": ?([0-9]+)'
+  until [[ $(parleyctl --json backup list) =~ $pattern ]] && ((BASH_REMATCH[1] >= at * 1000000)); do
+    sleep 0.2
+  done
+  date -u -d "@$((BASH_REMATCH[1] / 1000000))" +%FT%TZ
+}
+
 new_key() { # FILE
   (umask 077 && openssl rand -hex 32 >"$1")
 }

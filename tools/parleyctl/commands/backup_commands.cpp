@@ -219,14 +219,7 @@ void add_target_options(CLI::App& to, backup_words& words) {
 
 void add_choice_options(CLI::App& to, backup_words& words) {
   to.add_option("--number", words.number, "Which one; the last unless it is given");
-  to.add_option_function<std::string>(
-      "--before",
-      [&words](const std::string& text) {
-        if (auto wrong = wire::read_moment(text, words.before); !wrong.empty())
-          throw CLI::ValidationError{"--before", wrong};
-      },
-      "The newest cluster backup before this time, as in 2026-12-29T06:00Z")
-    ->type_name("TIME");
+  cli::add_restore_moments(to, "--", words.before, words.moment, wire::read_moment);
   add_data_key(to, words.data_key);
   add_target_options(to, words);
 }
@@ -243,7 +236,7 @@ void add_backup_commands(CLI::App& to, options& out) {
     auto run = [words, of_node, of_cluster](const options& how) {
       if (names_cluster_backups(*words))
         return of_cluster(how, *words);
-      return words->before != 0 ? fail(bad_usage, "backups of one node have numbers: give --number")
+      return words->before != 0 || words->moment != 0 ? fail(bad_usage, "backups of one node have numbers: give --number")
                                 : of_node(how, *words);
     };
     auto command = backup->add_subcommand(name, help)->fallthrough();
@@ -259,6 +252,7 @@ void add_backup_commands(CLI::App& to, options& out) {
   auto scheduled = add("schedule", "Has the cluster back itself up from now on",
                        schedule_cluster_backups, schedule_cluster_backups);
   add_time(*scheduled, "--every", words->every, "The time between two backups, as in 6h");
+  scheduled->add_flag("--continuous", words->continuous, "Also ships all changes within seconds, so that any moment can be restored");
   scheduled->add_flag("--off", words->off, "Ends the schedule; the backups stay");
   add_plan_options(*scheduled, *words);
   add_target_options(*add("list", "Shows what there is; without TARGET as the cluster knows it",

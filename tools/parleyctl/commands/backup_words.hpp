@@ -25,8 +25,10 @@ struct backup_words {
   // Only cluster backups have these.
   bool cluster = false;
   bool off = false;
+  bool continuous = false;
   uint64_t every = 0; ///< Seconds.
   time_us before = 0;
+  time_us moment = 0;
   std::string backup_key;
   std::string scratch;
   s3_options s3;

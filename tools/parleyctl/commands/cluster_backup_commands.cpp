@@ -45,7 +45,7 @@ std::string target_in(const backup_words& words) {
 }
 
 backup_plan plan_in(const backup_words& words) {
-  return {target_in(words), words.every, words.keep, words.rate << 20, words.allow_missing_files};
+  return {target_in(words), words.every, words.keep, words.rate << 20, words.allow_missing_files, words.continuous};
 }
 
 int show_facts(const options& how, const facts& x) {
@@ -99,14 +99,23 @@ stored_backup choose_backup(backup_target& in, const backup_words& words,
   if (words.number != 0)
     throw command_failed{bad_usage, "cluster backups have no numbers: give --before"};
   stored_backup result{in, {}};
-  or_fail(in.read_newest(words.before, result.manifest, skipped));
+  or_fail(choose_restore({words.before, words.moment}, result, skipped));
   return result;
+}
+
+fact spans_in(backup_target& target, const std::vector<listed_backup>& backups) {
+  std::vector<restore_span> spans;
+  or_fail(find_spans(target, backups, spans));
+  facts rows;
+  for (auto at = spans.rbegin(); at != spans.rend(); ++at)
+    rows.push_back({"from", fact::moment{at->from}, {{"until", fact::moment{at->until}}, {"incarnation", in_hex(at->incarnation)}}});
+  return {"spans", fact::list{spans.size()}, std::move(rows)};
 }
 
 restore_progress shown_on(progress_line& line, const stored_backup& x) {
   return [&line, all = x.manifest.total(&shard_backup::bytes),
           so_far = uint64_t{0}](uint64_t bytes) mutable {
-    line.show(so_far += bytes, all);
+    line.show(std::min(so_far += bytes, all), all); // The size of shipped changes is not known.
     return status{};
   };
 }
@@ -186,14 +195,16 @@ int list_cluster_backups(const options& how, const backup_words& words) {
   if (rows.empty() && !all.empty())
     or_fail(all.back().state);
   facts shown{{"backups", fact::list{rows.size()}, rows}};
+  if (std::ranges::any_of(all, [](const listed_backup& x) { return x.manifest.after != 0; }))
+    shown.push_back(spans_in(*target, all));
   if (fact::list count{unreadable.size()}; count.count != 0)
     shown.emplace_back("unreadable", count, std::move(unreadable));
   return show_facts(how, shown);
 }
 
 int verify_cluster_backup(const options& how, const backup_words& words) {
-  if (words.directory.empty() && words.before != 0)
-    return fail(bad_usage, "--before needs a TARGET: a node verifies the newest backup");
+  if (words.directory.empty() && (words.before != 0 || words.moment != 0))
+    return fail(bad_usage, std::string{words.before != 0 ? "--before" : "--moment"} + " needs a TARGET: a node verifies the newest backup");
   if (words.directory.empty())
     return run_on_node(how, admin::cluster_backup::verb::verify, words);
   auto target = open_target(words);

@@ -67,6 +67,10 @@ export interface Backups {
   target?: string;
   every?: number;
   keep?: number;
+  continuous?: boolean;
+  shipped?: number;
+  lag?: number;
+  not_shipped?: string;
   backup_failed?: { time: number; text: string };
   verify_failed?: { time: number; text: string };
   backups: Backup[];

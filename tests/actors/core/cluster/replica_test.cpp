@@ -37,6 +37,7 @@ struct nodes {
   struct host {
     memory_store disk;
     std::shared_ptr<copy_turns> turns = std::make_shared<copy_turns>();
+    std::shared_ptr<change_backlog> backlog = std::make_shared<change_backlog>();
     unsigned copies = 0; ///< That it began.
     std::unique_ptr<replica> core;
     raft::role role;
@@ -85,6 +86,7 @@ struct nodes {
     x.group.snapshot_trailing = 2;
     auto& host = hosts[id];
     x.turns = host.turns;
+    x.backlog = host.backlog;
     host.core = std::make_unique<replica>(x, host.disk);
     host.core->assign(map);
   }
@@ -596,6 +598,29 @@ BOOST_FIXTURE_TEST_CASE(the_rows_of_a_restarted_replica_are_current_only_with_al
   run(std::chrono::seconds{5});
   BOOST_TEST(followed_with_old_rows);
   BOOST_TEST(hosts[late].core->has_current_rows());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_leader_settles_only_with_what_it_has_proposed_and_followers_keep_that, three) {
+  for (auto& [id, host] : hosts)
+    host.backlog->keep(true);
+  auto& leading = hosts[leader()];
+  auto before = leading.backlog->last(shard);
+  leading.backlog->raise_beat(5);
+  append x{shard, leading.role.term, {9}, 1, {}};
+  x.what.put(row(1000), frame{"a message"});
+  replica_actions out;
+  leading.core->add(std::move(x), out);
+  leading.core->flush(now, out);
+  leading.core->settle(1, now, out);
+  replica_actions slow_disk{.appends = std::exchange(out.appends, {})};
+  carry_out(leader(), std::move(out));
+  run(2 * step);
+  BOOST_TEST(!leading.loads.contains(1));
+  carry_out(leader(), std::move(slow_disk));
+  run(5 * step);
+  BOOST_TEST(leading.loads[1]);
+  for (auto& [id, host] : hosts)
+    BOOST_TEST(beat_of(host.backlog->next(shard, before).value().entry) == 5u);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_journal_learns_when_the_oldest_append_of_an_entry_was_sent, three) {

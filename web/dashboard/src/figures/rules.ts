@@ -111,6 +111,13 @@ export const rules: Record<string, Rule> = {
     advice: "`parleyctl backup list` and the node's log say why. Mend that, and make a backup.",
     page: "backups.md#errors",
   },
+  ParleyBackupLags: {
+    when: above("backup_lag_seconds", 60), for: "5m", severity: "ticket",
+    summary: "continuous backup lags by more than a minute, as {{ $labels.instance }} knows it",
+    text: "continuous backup lags by more than a minute",
+    advice: "The loss of all nodes would cost that much. `parleyctl backup list` says why.",
+    page: "continuous-backup.md#when-shipping-stops",
+  },
   ParleyBackupNotVerified: {
     when: above("backup_verify_failed", 0), severity: "ticket",
     summary: "the newest backup that {{ $labels.instance }} knows does not restore",

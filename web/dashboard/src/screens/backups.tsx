@@ -21,7 +21,7 @@ export function Backups() {
         <Action label="Cancel the job" text="All nodes stop making and verifying backups. Earlier backups stay."
           words={() => ["backup", "cancel"]} run={() => call("DELETE backups/job?at=all")} />
       </div>)}
-    <Show of={found}>{({ incarnation, target, every, keep, backup_failed, verify_failed, backups }) => <>
+    <Show of={found}>{({ incarnation, target, every, keep, backup_failed, verify_failed, backups, ...rest }) => <>
       {incarnation && <OwnIncarnation {...incarnation} />}
       <Trouble text={backup_failed && `A backup failed ${ago(backup_failed.time)}: ${backup_failed.text}`} />
       <Trouble text={verify_failed && `Verifying failed ${ago(verify_failed.time)}: ${verify_failed.text}`} />
@@ -29,6 +29,7 @@ export function Backups() {
         {target ? `The cluster backs itself up to ${target} every ${duration(every!)}, and keeps ${keep || "all"}.`
           : "There is no schedule."}
       </p>
+      {rest.continuous && <Shipping {...rest} />}
       <Table label="Backups" rows={backups} empty="No cluster backup was made yet." columns={[
         { title: "Time", cell: x => moment(x.time) },
         { title: "Target", cell: x => x.target },
@@ -71,6 +72,16 @@ function TakeOver() {
     words={() => ["backup", "take-over"]} run={() => call("POST backups/take-over")} />;
 }
 
+function Shipping({ shipped, lag = 0, not_shipped }: Partial<Answer>) {
+  return <>
+    <p>
+      Changes are shipped continuously, with a lag of {duration(lag)}.
+      {shipped ? ` The newest moment that can be restored is ${moment(shipped)}.` : ""}
+    </p>
+    <Trouble text={not_shipped && `Shipping waits: ${not_shipped}`} />
+  </>;
+}
+
 function Restoring({ backup: { target } }: { backup: Backup }) {
   return (
     <Section title="To restore the newest one">
@@ -99,9 +110,10 @@ function Orders({ known }: { known: Answer }) {
         every: { label: "Every", value: "6h" },
         keep: { label: "Backups to keep (0: all)", value: String(known.keep ?? 28) },
       }}
-      words={x => ["backup", "schedule", x.target, "--every", x.every, "--keep", x.keep]}
+      words={x => ["backup", "schedule", x.target, "--every", x.every, "--keep", x.keep,
+        ...known.continuous ? ["--continuous"] : []]}
       run={async x => call("PUT backups/schedule",
-        { target: x.target, every_seconds: secondsIn(x.every), keep: Number(x.keep) })} />
+        { target: x.target, every_seconds: secondsIn(x.every), keep: Number(x.keep), continuous: known.continuous })} />
     {known.target && <Action label="End the schedule" text="The backups stay."
       words={() => ["backup", "schedule", "--off"]} run={() => call("DELETE backups/schedule")} />}
   </>;

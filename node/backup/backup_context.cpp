@@ -1,0 +1,42 @@
+#include "node/backup/backup_context.hpp"
+
+#include "persistence/objects/pause.hpp"
+#include "schema/identity.hpp"
+#include "schema/limits/disk.hpp"
+
+namespace parley {
+
+std::string backup_context::name_of_key() const {
+  return key.empty() ? "" : derive_secret(key, "name of a backup key");
+}
+
+status backup_context::check(const std::string& target) const {
+  if (local.cipher && key.empty())
+    return {ec::forbidden, "an encrypted node writes no plain backup: start all nodes with the same"
+                           " --backup-key"};
+  std::unique_ptr<object_store> unused;
+  return open_object_store(target, s3, {}, unused);
+}
+
+
+status backup_context::admit(const admin::backup_step& x) const {
+  if (x.key != name_of_key())
+    return {ec::forbidden, "its --backup-key differs from that of the node that was asked"};
+  return check(x.plan.target);
+}
+
+part_reader backup_context::open_file(shard_id shard, const file_ref& file, std::once_flag& fetched, const std::stop_token& stop) const {
+  if (!files->has(file) && bucket)
+    return [from = bucket, shard, file, copy = std::string{}](uint64_t part, std::string& bytes) mutable {
+      auto found = copy.empty() ? from->find(shard, file, copy) : status{};
+      return found.ok() ? from->get(copy, file, part, bytes) : found;
+    };
+  if (!files->has(file) && local.fetch_files)
+    std::call_once(fetched, [this, &stop] {
+      for (auto has_ended = local.fetch_files(); !has_ended() && pause_for(limits::backup_looks_every, stop);)
+        continue;
+    });
+  return parts_on_disk(*files, file);
+}
+
+} // namespace parley

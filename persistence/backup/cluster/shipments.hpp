@@ -1,0 +1,52 @@
+#pragma once
+
+#include "persistence/backup/cluster/backup_target.hpp"
+
+#include <optional>
+
+namespace parley {
+
+/// The facts in the name of a shipment. They suffice to find the spans that can be restored.
+struct shipment_name {
+  uint64_t incarnation = 0;
+  uint64_t beat = 0;
+  uint64_t previous = 0; ///< The beat of the shipment that it continues; 0: it begins a chain.
+  time_us time = 0;      ///< The time of its beat.
+
+  std::string path() const;
+
+  /// Returns the beginning of the names of one node's pieces and files in this shipment.
+  std::string prefix_of(node_id node) const;
+
+  /// Reads the name of a shipment. In that of a piece or file it finds only incarnation and beat.
+  static std::optional<shipment_name> parse(const std::string& path);
+};
+
+/// Returns the first beat of the node that leads shard 0 in a term. A single node has term 0.
+constexpr uint64_t first_beat_of(uint64_t term) noexcept {
+  return term << 32;
+}
+
+/// The objects of continuous backup. DO NOT CHANGE their names; the parts before NODE, and all parts
+/// of a shipment's name, are 16 hexadecimal digits:
+///
+///   shipments/INCARNATION-BEAT-PREVIOUS-TIME    a shipment
+///   changes/INCARNATION-BEAT.NODE.pNUMBER       a backup_piece with stamped entries
+///   changes/INCARNATION-BEAT.NODE.fNUMBER.PART  a part of a user's file
+namespace shipments {
+
+inline constexpr std::string_view folder = "shipments/";
+inline constexpr std::string_view changes_folder = "changes/";
+
+/// Lists the shipments of an incarnation, by beat.
+status list(backup_target& in, uint64_t incarnation, std::vector<shipment_name>& out);
+
+status read(backup_target& in, const shipment_name& name, shipment& out);
+
+/// Returns the shipments that follow a backup without a gap, up to the newest one. Two leaders may
+/// have continued one shipment, and then the later one counts.
+std::vector<shipment_name> chain_after(const backup_manifest& backup, const std::vector<shipment_name>& all);
+
+} // namespace shipments
+
+} // namespace parley
