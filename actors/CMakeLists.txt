@@ -9,7 +9,9 @@ target_link_libraries(parley_mail PUBLIC parley_schema parley_words
   PRIVATE parley_sealing CapnProto::capnp PkgConfig::ICU)
 
 parley_library(parley_room)
-parley_unit(parley_room room core/room/*.cpp core/room/members/*.cpp core/room/timeline/*.cpp)
+parley_unit(parley_room room core/room/*.cpp core/room/members/*.cpp core/room/timeline/*.cpp
+  EXCEPT contact_relation)
+parley_unit(parley_room relation core/room/members/contact_relation.cpp) # A rescue needs only this.
 parley_unit(parley_room requests core/room/requests/*.cpp core/room/moderation/*.cpp)
 parley_unit(parley_room additions core/room/additions/*.cpp)
 

@@ -2,10 +2,12 @@
 
 #include "schema/peer/file_report.hpp"
 
+#include <array>
 #include <atomic>
 #include <mutex>
 #include <set>
 #include <utility>
+#include <vector>
 
 namespace parley {
 
@@ -60,11 +62,23 @@ public:
     around_ = std::move(x);
   }
 
+  /// Returns the voters that the shard's leader has named last. Empty: it was not heard yet.
+  std::vector<node_id> voters(shard_id of) const {
+    std::lock_guard lock{mutex_};
+    return voters_[of.value];
+  }
+
+  void set_voters(shard_id of, std::vector<node_id> x) {
+    std::lock_guard lock{mutex_};
+    voters_[of.value] = std::move(x);
+  }
+
 private:
   mutable std::mutex mutex_;
   std::atomic<uint64_t> recount_{0};
   findings found_;
   surroundings around_;
+  std::array<std::vector<node_id>, shard_count> voters_;
 };
 
 } // namespace parley

@@ -62,6 +62,7 @@ struct cluster_report {
   std::vector<node_id> draining; ///< Are about to end.
   std::vector<core::group_news> groups;
   std::map<node_id, file_report> files{}; ///< The latest of each node that has sent one.
+  std::map<node_id, std::chrono::microseconds> round_trips{};
 };
 
 /// A node is about to end or is unfit, and shall lead nothing; or is not any more.

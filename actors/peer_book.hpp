@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <chrono>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -111,10 +112,31 @@ public:
                        [](const auto& x) { return !x.second.draining; });
   }
 
+  void set_round_trip(node_id to, std::chrono::microseconds x) {
+    std::unique_lock guard{mutex_};
+    if (peers_.contains(to) && x.count() != 0)
+      round_trips_[to] = x;
+  }
+
+  /// Has the last measurement of each node, also of one that is unreachable now.
+  std::map<node_id, std::chrono::microseconds> round_trips() const {
+    std::shared_lock guard{mutex_};
+    return round_trips_;
+  }
+
+  std::chrono::microseconds longest_round_trip() const {
+    std::shared_lock guard{mutex_};
+    std::chrono::microseconds result{};
+    for (auto& [id, x] : round_trips_)
+      result = std::max(result, x);
+    return result;
+  }
+
   void remove(node_id x) {
     std::unique_lock guard{mutex_};
     peers_.erase(x);
     infos_.erase(x);
+    round_trips_.erase(x);
   }
 
   void set_removed(std::vector<node_id> x) {
@@ -135,6 +157,7 @@ private:
   mutable std::shared_mutex mutex_;
   std::unordered_map<node_id, entry> peers_;
   std::map<node_id, node_info> infos_;
+  std::map<node_id, std::chrono::microseconds> round_trips_;
   std::atomic<uint64_t> infos_changed_{0};
   std::vector<node_id> removed_;
 };

@@ -492,6 +492,8 @@ struct Change $variant("what") {
     }
     rebalance @8 :Void $as("rebalance");
     # Every replica goes where it would be if all nodes had come at once.
+    prefer @9 :Text $as("prefer_zone") $member("zone");
+    # The leaders move into this zone. Empty: they spread over all nodes again.
   }
 
   struct Node {
@@ -603,6 +605,7 @@ struct AdminReply $variant("body") $otherwise("unknown") {
     nodes @3 :List(Node);
     groups @4 :List(Group);
     # By shard, and that of the cluster map after them.
+    preferredZone @5 :Text $sparse;
 
     struct Node {
       id @0 :UInt64;
@@ -613,6 +616,8 @@ struct AdminReply $variant("body") $otherwise("unknown") {
       # Can be reached from the node that was asked.
       draining @5 :Bool;
       # Lets no client in and shall lead nothing, for it is about to end.
+      roundTripUs @6 :UInt32;
+      # From the node that was asked. 0: it is not measured.
     }
 
     struct Group {

@@ -254,6 +254,9 @@ struct cluster_status {
     bool leaving = false;
     bool linked = false;   ///< Can be reached from `asked`.
     bool draining = false; ///< It is about to end.
+
+    /// From `asked`. 0: it is not measured.
+    uint32_t round_trip_us = 0;
   };
 
   /// A replica that lacks files, or has not yet compared its files with its rows.
@@ -278,6 +281,7 @@ struct cluster_status {
   uint8_t replicas = 1;
   std::vector<node> nodes;
   std::vector<group> groups; ///< By shard, and that of the map last.
+  std::string preferred_zone{};
 };
 
 /// How the backup stands that a node makes, or made last.

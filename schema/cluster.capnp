@@ -20,6 +20,8 @@ struct ClusterMap {
   groups @4 :List(List(UInt64)) $byHand;
   # By shard, and that of the map after them: the nodes that shall hold a replica, who shall lead first.
   incarnation @5 :Incarnation $sparse;
+  preferredZone @6 :Text $sparse;
+  # Its nodes lead while they are well. Empty: all nodes lead.
 
   struct Node {
     id @0 :UInt64;

@@ -45,6 +45,10 @@ struct PeerFrame {
   # The id of the sender's. Nodes of different incarnations refuse each other.
   beat @14 :UInt64;
   # The highest beat of continuous backup that has reached the sender.
+  stamp @15 :UInt32;
+  # The sender's steady clock in microseconds, which wraps. 0: the sender measures no round trips.
+  echo @16 :UInt32;
+  # The last stamp of the receiver, plus the time since it arrived. 0: there is none.
 
   struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.

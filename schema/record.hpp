@@ -104,6 +104,9 @@ inline constexpr uint16_t format_with_additions = 12;
 /// Webhooks have names, and operators choose the secrets of webhooks and API keys.
 inline constexpr uint16_t format_with_setup = 12;
 
+/// From this format on, the cluster map may name a preferred zone.
+inline constexpr uint16_t format_with_preferred_zone = 12;
+
 /// From this format on, nodes pass on the beats of continuous backup.
 inline constexpr uint16_t format_with_shipping = 12;
 
@@ -193,6 +196,11 @@ struct account {
   std::string rights{}; ///< The name of the profile of rights; empty: the default one.
   record::list_log list_log{};
 };
+
+/// Returns true if a rescue has made the account, to reserve the name of one that was lost.
+inline bool is_placeholder(const account& x) noexcept {
+  return x.role == role::person && x.created == 0 && x.closed == 0;
+}
 
 struct device_keys {
   device_id device;

@@ -71,6 +71,13 @@ groups:
         annotations:
           summary: "the last backup that {{ $labels.instance }} knows, or the pruning after it, has failed"
           description: "`parleyctl backup list` and the node's log say why. Mend that, and make a backup. See docs/operate/backups.md#errors."
+      - alert: ParleyBackupLags
+        expr: parley_backup_lag_seconds > 60
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "continuous backup lags by more than a minute, as {{ $labels.instance }} knows it"
+          description: "The loss of all nodes would cost that much. `parleyctl backup list` says why. See docs/operate/continuous-backup.md#when-shipping-stops."
       - alert: ParleyBackupNotVerified
         expr: parley_backup_verify_failed > 0
         labels: {severity: ticket}

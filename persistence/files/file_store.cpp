@@ -232,6 +232,13 @@ bool read_piece(const open_file& from, uint64_t size, uint64_t number, std::stri
 } // namespace
 
 status file_store::read(const file_ref& x, uint64_t offset, std::string& out) {
+  auto done = peek(x, offset, out);
+  if (done.code == ec::file_damaged)
+    put_aside(x);
+  return done;
+}
+
+status file_store::peek(const file_ref& x, uint64_t offset, std::string& out) const {
   auto file = opened(content_path(x.hash_bytes()), O_RDONLY);
   if (!file)
     return {ec::unknown_file, "no such file"};
@@ -241,10 +248,8 @@ status file_store::read(const file_ref& x, uint64_t offset, std::string& out) {
   auto whole = file.size() == stored_bytes(x.size);
   if (whole && offset < x.size)
     whole = read_piece(file, x.size, number, piece);
-  if (!whole) {
-    put_aside(x);
+  if (!whole)
     return {ec::file_damaged, to_hex(x.hash_bytes()) + " is damaged at " + std::to_string(begin)};
-  }
   out = offset < x.size ? piece.substr(offset - begin) : std::string{};
   return {};
 }

@@ -95,6 +95,9 @@ public:
   /// `file_damaged`: it is not what it was; it is put aside. From any thread.
   status read(const file_ref& x, uint64_t offset, std::string& out);
 
+  /// Reads in the same way, and leaves a damaged file where it is.
+  status peek(const file_ref& x, uint64_t offset, std::string& out) const;
+
   /// Whether a content of this store, or a copy of one, is what it was. From any thread.
   bool is_whole(const std::filesystem::path& path) const;
 

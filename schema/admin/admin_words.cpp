@@ -15,7 +15,7 @@ namespace {
 
 std::string_view word_of(const cluster_change& x) {
   constexpr std::array<std::string_view, std::variant_size_v<cluster_change>> words{
-    "join", "leave", "replace", "move", "rebalance"};
+    "join", "leave", "replace", "move", "rebalance", "prefer"};
   return words[x.index()];
 }
 

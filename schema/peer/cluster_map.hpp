@@ -49,6 +49,9 @@ struct cluster_map {
 
   parley::incarnation incarnation{};
 
+  /// Its nodes lead while they are well. Empty: all nodes lead.
+  std::string preferred_zone{};
+
   const cluster_node* find(node_id x) const noexcept;
   cluster_node* find(node_id x) noexcept;
   bool was_removed(node_id x) const noexcept;
@@ -89,7 +92,13 @@ struct move_replica {
 /// Every replica goes where it would be if all nodes had come at once.
 struct rebalance {};
 
-using cluster_change = std::variant<join_node, leave_node, replace_node, move_replica, rebalance>;
+/// The leaders move into one zone. Without a zone they spread over all nodes again.
+struct prefer_zone {
+  std::string zone;
+};
+
+using cluster_change =
+  std::variant<join_node, leave_node, replace_node, move_replica, rebalance, prefer_zone>;
 
 /// Reads NUMBER=HOST:PORT or NUMBER=HOST:PORT/ZONE as people write it; nothing
 /// if it is neither. Numbers go from 1 to 65,535.

@@ -64,6 +64,8 @@ struct peer_frame {
   uint64_t founded_with = 0;               ///< As in the sender's record::node_identity.
   uint64_t incarnation = 0;                ///< The id of the sender's.
   uint64_t beat = 0; ///< The highest that has reached the sender; see change_backlog.hpp.
+  uint32_t stamp = 0;                      ///< These two measure the round trip.
+  uint32_t echo = 0;
 };
 
 frame encode(const peer_frame& x);

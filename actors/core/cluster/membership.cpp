@@ -179,6 +179,11 @@ struct applier {
     return {};
   }
 
+  status operator()(const prefer_zone& x) {
+    map.preferred_zone = x.zone;
+    return {};
+  }
+
   status operator()(const seen& x) {
     auto node = map.find(x.node);
     if (!node)

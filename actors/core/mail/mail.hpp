@@ -122,6 +122,10 @@ struct load {
   uint64_t token = 0;
   std::vector<query> queries;
   bool latest = false;
+
+  /// The leader reads its own group without asking a majority whether it still leads. The rows are
+  /// then as good as the reader's memory: an answer from them must wait for an append.
+  bool unconfirmed = false;
 };
 
 // -- to a room -----------------------------------------------------------------------

@@ -38,6 +38,27 @@ void begin_stay(Row& x, seq_t first) {
   x.left = 0;
 }
 
+/// Ends a stay in a direct chat. One in which nothing was written leaves no trace.
+inline void shut_stay(record::member& x, seq_t head) {
+  record::stay last{x.joined, head};
+  if (x.joined > head)
+    last = x.earlier.empty() ? no_stay : x.earlier.back();
+  if (x.joined > head && !x.earlier.empty())
+    x.earlier.pop_back();
+  x.joined = last.first;
+  x.left = last.last;
+}
+
+/// Begins a stay in a direct chat. If nothing was missed, the old stay goes on.
+inline void open_stay(record::member& x, seq_t from, ordinal_t before) {
+  if (has_stay(x) && x.left + 1 == from) {
+    x.left = 0;
+    return;
+  }
+  begin_stay(x, from);
+  x.before = before;
+}
+
 /// The stay that `seq` is in, or else the next one.
 template <class Row>
 std::optional<record::stay> stay_at_or_after(const Row& x, seq_t seq) {

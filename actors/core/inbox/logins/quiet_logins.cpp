@@ -181,7 +181,10 @@ void quiet_logins::execute(uint64_t ticket, const add_key& x) {
     return refuse(ec::malformed);
   if (!x.tenant.empty() && (x.allows & (scope::webhooks | scope::configure)) != 0)
     return refuse(ec::forbidden);
-  if (!state_.account) {
+  auto& before = state_.account;
+  if (!before
+      || (is_placeholder(*before) && before->tenant.empty() && before->password_hash.empty()
+          && before->devices.empty())) {
     state_.account = record::account{x.user, record::role::service, {}, {}, state_.now.wall};
     enter_tenant(state_, io_, x.tenant);
   }

@@ -29,6 +29,8 @@ void tell_of_rights(inbox_state& state) {
 
 complaint create_for_service(inbox_state& state, inbox_io& io, const origin& from,
                              std::string_view name, std::string_view app_id) {
+  if (state.account && is_placeholder(*state.account) && !app_id.empty())
+    state.account->subject = app_id;
   if (state.account)
     return ec::none;
   auto normalized = *normalize_name(name);

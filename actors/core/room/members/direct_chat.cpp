@@ -11,27 +11,6 @@ bool blocks(const room_state& room, user_id user, user_id other) {
   return !room.rules.upgrading && room.relation.blocked_by(contact_relation::side_of(user, other));
 }
 
-/// A stay in which nothing was written leaves no trace.
-void shut(record::member& x, seq_t head) {
-  record::stay last{x.joined, head};
-  if (x.joined > head)
-    last = x.earlier.empty() ? no_stay : x.earlier.back();
-  if (x.joined > head && !x.earlier.empty())
-    x.earlier.pop_back();
-  x.joined = last.first;
-  x.left = last.last;
-}
-
-/// If nothing was missed, the old stay goes on.
-void open(record::member& x, seq_t from, ordinal_t before) {
-  if (has_stay(x) && x.left + 1 == from) {
-    x.left = 0;
-    return;
-  }
-  begin_stay(x, from);
-  x.before = before;
-}
-
 void put_view(room_state& room, room_log& log, user_id user, const record::member& x,
               const std::string& title) {
   room.members.put(user, x, log.rows());
@@ -95,7 +74,7 @@ void make_direct(room_state& room, room_log& log, const origin& from, const pers
     record::member member{who.second, false, 1};
     member.waits_from = kept_out ? 1 : 0;
     if (kept_out || blocks(room, who.first, other.first)) {
-      shut(member, 0);
+      shut_stay(member, 0);
       note_strangers(room, log, {who});
     } else {
       news.row.members.push_back({who.first, other.second, 1, 0, 0, {}});
@@ -131,7 +110,7 @@ void follow_block(room_state& room, room_log& log, user_id user, const person& o
     member.before = room.ordinal;
     return room.members.put(user, member, log.rows());
   }
-  blocked ? shut(member, room.head) : open(member, room.head + 1, room.ordinal);
+  blocked ? shut_stay(member, room.head) : open_stay(member, room.head + 1, room.ordinal);
   put_view(room, log, user, member, other.second);
 }
 
@@ -140,7 +119,7 @@ void let_through(room_state& room, room_log& log, user_id user, const person& ot
   if (found == nullptr || found->waits_from == 0 || blocks(room, user, other.first))
     return;
   auto member = *found;
-  open(member, std::exchange(member.waits_from, 0), member.before);
+  open_stay(member, std::exchange(member.waits_from, 0), member.before);
   put_view(room, log, user, member, other.second);
 }
 
