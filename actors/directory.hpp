@@ -79,7 +79,14 @@ struct directory : core::session_commons {
   }
 
   /// The options that all nodes should have alike.
-  std::vector<shared_setting> shared_settings;
+  std::atomic<std::shared_ptr<const std::vector<shared_setting>>> shared_settings{
+    std::make_shared<const std::vector<shared_setting>>()};
+
+  /// The number that each of this node's cluster keys shows on links. Null: it has none.
+  std::atomic<std::shared_ptr<const std::vector<uint64_t>>> link_keys;
+
+  /// The answer to `parleyctl secrets`.
+  std::atomic<std::shared_ptr<const facts>> secrets{std::make_shared<const facts>()};
 
   trouble_board troubles;
 

@@ -38,7 +38,7 @@ status node::open_object_stores(const node_options& options) {
   auto done = read_optional_key(how.backup_key, backup_key_);
   if (done.ok())
     done = read_optional_key(how.files_key, files_key);
-  dir_->shared_settings = shared_settings_of(options, files_key, backup_key_);
+  dir_->shared_settings = std::make_shared<const std::vector<shared_setting>>(shared_settings_of(options, files_key, backup_key_));
   if (!done.ok() || how.files.empty())
     return done;
   std::unique_ptr<checked_objects> objects;

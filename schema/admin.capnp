@@ -80,6 +80,8 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
     # Answered at once with `backup`.
     backupStep @27 :BackupStep;
     # Only nodes ask this. Answered with `backupPart`.
+    secrets @28 :Void;
+    # Names the keys of the node, and says which are still needed. Answered with `facts`.
   }
 
   struct AtNodes {
@@ -265,6 +267,8 @@ struct Command {
     # To every shard.
     explainDelivery @43 :ExplainDelivery $as("explain_delivery");
     # To a user.
+    changeServiceToken @44 :ChangeServiceToken $as("change_service_token");
+    # To the user `service`.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
@@ -280,6 +284,13 @@ struct Command {
   struct ExplainDelivery {
     conversation @0 :Client.Id;
     seq @1 :UInt64;
+  }
+
+  struct ChangeServiceToken {
+    ends @0 :Bool;
+    # Earlier tokens end. Otherwise a new one is made, and they stay valid.
+    only @1 :UInt64;
+    # The name of the one token that is to be replaced or ended; 0: any.
   }
 
   struct EraseUnlisted {

@@ -163,6 +163,8 @@ struct ask_operators {};
 
 struct ask_backups {};
 
+struct ask_secrets {};
+
 struct open_dashboard {};
 
 struct preview_change {
@@ -194,7 +196,7 @@ using request_body =
                       give_command, list_workers, ask_figures, follow, stop_following, ask_way,
                       renew, make_backup, compact, change_log, ask_erasure, at_nodes, ask_steps,
                       list_entries, ask_log, ask_operators, ask_backups, open_dashboard,
-                      preview_change, cluster_backup, backup_step>>;
+                      preview_change, cluster_backup, backup_step, ask_secrets>>;
 
 struct request {
   uint64_t number = 0;

@@ -257,6 +257,12 @@ struct explain_delivery {
   seq_t seq = 0;
 };
 
+/// To the user `service`: makes a new token beside the earlier ones, or ends those.
+struct change_service_token {
+  bool ends = false;
+  uint64_t only = 0; ///< The token_name() of the one that is to be replaced or ended; 0: any.
+};
+
 using command_body =
   one_of<std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
                       disconnect_devices, dissolve, add_key, remove_key, close_for_good,
@@ -264,7 +270,7 @@ using command_body =
                       decide_case, keep_case, suspend_account, read_case_file, change_webhook,
                       copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
                       erase_unlisted, change_push, show_push, test_push, change_operations,
-                      resolve_name, show_setup, explain_delivery>>;
+                      resolve_name, show_setup, explain_delivery, change_service_token>>;
 extern template struct one_of<command_body::variant>;
 
 struct command {

@@ -65,6 +65,10 @@ struct Origin {
   # The rights that the user lacks.
   replacement @18 :Text $sparse;
   # The text that the before-send hook has put in the place of the request's.
+  token @19 :UInt64;
+  # The name of the token with which the user `service` came.
+  signer @20 :UInt64;
+  # The name of the cluster key behind its tickets; 0: there is none.
 
   enum Verdict {
     none @0;

@@ -49,6 +49,8 @@ struct PeerFrame {
   # The sender's steady clock in microseconds, which wraps. 0: the sender measures no round trips.
   echo @16 :UInt32;
   # The last stamp of the receiver, plus the time since it arrived. 0: there is none.
+  otherKeys @17 :List(UInt64) $sparse;
+  # Like `cluster`, for the sender's other keys while the cluster key changes.
 
   struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.
@@ -117,6 +119,10 @@ struct Door {
   struct Setting {
     name @0 :Text;
     digest @1 :UInt64;
+    keys @2 :List(UInt64) $sparse;
+    # The names of the keys of a key file. The node writes with the first.
+    rekeyed @3 :UInt64;
+    # A bit for each shard whose files are known to need no other key than the first.
   }
 }
 

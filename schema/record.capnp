@@ -116,6 +116,10 @@ struct Account {
   keysVersion @27 :UInt32;
   # It rises with each new identity or device key. With `hasKeys` of the devices it tells rooms that keys have changed.
   listLog @30 :ListLog $sparse;
+  renewedToken @31 :Data $sparse;
+  # The token that nodes write to service.token, once that was renewed.
+  earlierTokens @32 :List(Data) $sparse;
+  # The hashes of tokens that still log in as the device of renewedToken.
 
   struct ListLog {
     # Each change of the conversation list gets a version when a request for changes finds it.
@@ -1075,4 +1079,8 @@ struct NodeIdentity {
   # Drawn with the directory, so that a node that lost its own is known for it.
   foundedWith @3 :UInt64;
   # The time of the backup that a founder began with; 1: it began empty; 0: it joined, or that is not known.
+  clusterKeys @4 :List(UInt64) $sparse;
+  # The names of the cluster keys that the node had last. Empty: it has only had its first one.
+  writingKeys @5 :List(UInt64) $sparse;
+  # The names of the keys that it wrote with last.
 }

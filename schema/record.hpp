@@ -195,6 +195,8 @@ struct account {
   std::string tenant{};
   std::string rights{}; ///< The name of the profile of rights; empty: the default one.
   record::list_log list_log{};
+  std::string renewed_token{}; ///< Nodes write it to service.token.
+  std::vector<std::string> earlier_tokens{}; ///< Their hashes. They log in as its device.
 };
 
 /// Returns true if a rescue has made the account, to reserve the name of one that was lost.
@@ -929,6 +931,10 @@ struct node_identity {
   /// The data that a founder began with: the time of a backup, or `founded_empty`. It is 0 for a
   /// node that joined, or whose founding build did not note it.
   uint64_t founded_with = 0;
+
+  /// The names of the cluster keys that the node had last, and of the keys that it wrote with.
+  std::vector<uint64_t> cluster_keys{};
+  std::vector<uint64_t> writing_keys{};
 
   static constexpr uint64_t founded_empty = 1;
 };

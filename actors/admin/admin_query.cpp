@@ -411,6 +411,10 @@ void admin_query_state::ask(const admin::renew& x) {
   answer(facts{{key ? "keys-renewed" : "certificate-renewed", true}});
 }
 
+void admin_query_state::ask(const admin::ask_secrets&) {
+  answer(*dir_->secrets.load());
+}
+
 void admin_query_state::ask(const admin::open_dashboard&) {
   auto port = endpoint_->http_port.load();
   if (port == 0 || key_.empty())

@@ -58,6 +58,7 @@ private:
   void ask(const admin::stop_following&);
   void ask(const admin::ask_way& x);
   void ask(const admin::renew& x);
+  void ask(const admin::ask_secrets&);
   void ask(const admin::make_backup& x);
   void ask(const admin::compact&);
   void ask(const admin::change_log& x);

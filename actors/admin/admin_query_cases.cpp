@@ -22,7 +22,7 @@ bool is_for(const admin::addressee& to, const command_body& what) {
   if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what)
       || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
-  if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery>(what))
+  if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery, change_service_token>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);
@@ -123,7 +123,7 @@ bool admin_query_state::admit(admin::give_command& x) {
     list->limit =
       list->limit == 0 ? limits::cases_listed : std::min(list->limit, limits::cases_listed);
   if (auto code = dir_->refusal_for(record::format_with_setup);
-      code != ec::none && is_any<show_setup, explain_delivery>(x.what)) {
+      code != ec::none && is_any<show_setup, explain_delivery, change_service_token>(x.what)) {
     refuse(code, "this needs disk format 12 on all nodes");
     return false;
   }

@@ -105,7 +105,7 @@ void controller_state::welcome(const peer_frame& question) {
   auto replacement = core::newcomer::replacement_in(question);
   auto allowed =
     replacement ? core::check_format(map, *replacement, dir_->agreed_format) : status{};
-  auto answer = allowed.ok() ? core::newcomer::answer(as_.cluster, map)
+  auto answer = allowed.ok() ? core::newcomer::answer(question.cluster, map)
                              : encode(peer_refusal{allowed.text, false});
   if (auto newcomer = caf::actor_cast<exchange_actor>(self->current_sender()))
     self->send(newcomer, std::string{answer.bytes()});
@@ -218,7 +218,7 @@ void controller_state::tell_own_info() {
   own.files = own_files();
   own.unfit = unfit_.contains(as_.node);
   own.agreed = dir_->agreed_format;
-  own.settings = dir_->shared_settings;
+  own.settings = *dir_->shared_settings.load();
   auto endpoint = encode(own);
   for (auto& [node, peer] : dir_->peers.all())
     self->send(peer, node_message{map_group, endpoint, node_message_kind::info});
@@ -257,7 +257,7 @@ void controller_state::compare_settings() {
   others.reserve(said_.size());
   for (auto& [node, info] : said_)
     others.push_back(info.settings);
-  auto found = core::compare_settings(dir_->shared_settings, others);
+  auto found = core::compare_settings(*dir_->shared_settings.load(), others);
   for (auto& [of, text] :
        {std::pair{cause::vital_settings, found.vital}, {cause::other_settings, found.other}})
     if (dir_->troubles.set(of, text) && !text.empty())

@@ -67,6 +67,8 @@ status end_service_tokens(const row_view& rows, effect& out) {
   if (!account)
     return {ec::storage_failed, "the service account is damaged"};
   account->devices.clear();
+  account->renewed_token.clear();
+  account->earlier_tokens.clear();
   out.put(at, record::encode(*account));
   return {};
 }

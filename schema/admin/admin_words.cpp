@@ -48,6 +48,8 @@ std::string_view word_of(const command_body& x) {
     return word_of(*change);
   if (auto change = std::get_if<change_operations>(&x))
     return word_of(*change);
+  if (auto change = std::get_if<change_service_token>(&x))
+    return change->ends ? "end-service-tokens" : "renew-service-token";
   if (std::holds_alternative<test_push>(x))
     return "test-push";
   if (auto asked = std::get_if<ask_dispatcher>(&x))

@@ -66,6 +66,7 @@ struct peer_frame {
   uint64_t beat = 0; ///< The highest that has reached the sender; see change_backlog.hpp.
   uint32_t stamp = 0;                      ///< These two measure the round trip.
   uint32_t echo = 0;
+  std::vector<uint64_t> other_keys{}; ///< Like `cluster`, for the sender's other keys.
 };
 
 frame encode(const peer_frame& x);
@@ -78,6 +79,8 @@ std::optional<peer_frame> decode_peer_frame(std::string_view bytes);
 struct shared_setting {
   std::string name;    ///< As on the command line.
   uint64_t digest = 0; ///< Tells values apart. It is 0 if the node lacks the option's feature.
+  std::vector<uint64_t> keys{}; ///< The names of a key file's keys. The node writes with the first.
+  shard_set rekeyed{}; ///< The files of these shards need no other key.
 
   friend bool operator==(const shared_setting&, const shared_setting&) = default;
 };

@@ -15,6 +15,15 @@ std::string name_of(node_id x) {
   return "node " + std::to_string(x.value);
 }
 
+/// A map of release 0.3.0 leaves these two to the cluster key, which may have changed since.
+std::shared_ptr<const cluster_map> with_identity_of(const cluster_map& before, cluster_map x) {
+  if (x.deployment.empty())
+    x.deployment = before.deployment;
+  if (x.incarnation.request_key.empty())
+    x.incarnation.request_key = before.incarnation.request_key;
+  return std::make_shared<const cluster_map>(std::move(x));
+}
+
 } // namespace
 
 controller::controller(const node_self& as, writer_id keeper,
@@ -38,7 +47,7 @@ void controller::adopt(std::shared_ptr<const cluster_map> map, time now, control
     out.end = why_another_disk(as_.node);
     return;
   }
-  auto before = std::exchange(map_, std::move(map));
+  auto before = std::exchange(map_, with_identity_of(*map_, *map));
   keep(*map_, out);
   for (auto& x : before->nodes)
     if (map_->was_removed(x.id)) {

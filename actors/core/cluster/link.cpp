@@ -204,6 +204,7 @@ void link::pack(std::vector<frame>& out) {
     peer_frame next{self_.cluster, self_.node, link_, ++number_, heard_link_,
                     taken_,        {},         {},    self_.disk};
     next.to = other_;
+    next.other_keys = other_keys_;
     next.beat = beat_;
     next.founded_with = self_.founded_with;
     next.incarnation = self_.incarnation;
@@ -247,8 +248,8 @@ void link::take_confirmation(const peer_frame& x, time now) {
 
 link::arrival link::hear(peer_frame&& x, time now) {
   arrival result;
-  if (x.cluster != self_.cluster || x.link < heard_link_)
-    return result; // Of another cluster, or overtaken by a newer link.
+  if (x.link < heard_link_)
+    return result; // A newer link has overtaken it.
   auto is_incomplete = x.number != (x.link == heard_link_ ? heard_number_ + 1 : 1);
   if (x.link != heard_link_ || is_incomplete) {
     result.renewed = true;

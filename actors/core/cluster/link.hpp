@@ -61,6 +61,12 @@ public:
     beat_ = beat;
   }
 
+  /// Frames show these cluster keys from now on. There is at least one.
+  void show_keys(const std::vector<uint64_t>& keys) {
+    self_.cluster = keys.front();
+    other_keys_.assign(keys.begin() + 1, keys.end());
+  }
+
   void connected(time now);
   void disconnected();
 
@@ -85,7 +91,7 @@ public:
   /// Whether a new link began since the last question.
   bool renewed() noexcept;
 
-  /// Takes in a frame that came from the other side.
+  /// Takes in a frame of the other side that was admitted (admission.hpp).
   arrival hear(peer_frame&& x, time now);
 
 private:
@@ -95,6 +101,7 @@ private:
   void pack(std::vector<frame>& out);
 
   node_self self_;
+  std::vector<uint64_t> other_keys_;
   node_id other_;
   bool connected_ = false;
   bool lost_ = false;

@@ -202,6 +202,7 @@ private:
   void execute(uint64_t ticket, const lock_account& x);
   void execute(uint64_t ticket, const suspend_account& x);
   void execute(uint64_t ticket, const reset_password& x);
+  void execute(uint64_t ticket, const change_service_token& x);
   void execute(uint64_t ticket, const disconnect_devices& x);
   facts describe() const;
   static fact describe(const record::api_key& x);

@@ -96,6 +96,10 @@ void inbox::execute(uint64_t ticket, const reset_password& x) {
   });
 }
 
+void inbox::execute(uint64_t ticket, const change_service_token&) {
+  state_.out->outcomes.push_back({ticket, ec::unsupported});
+}
+
 void inbox::execute(uint64_t ticket, const disconnect_devices& x) {
   auto online = state_.devices_online();
   if (x.device)

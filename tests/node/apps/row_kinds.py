@@ -109,7 +109,8 @@ FIELDS = {
         "name profile lockedUntil subject lockedByApp confined directory data listed tenant "
         "rights",
         "role passwordHash devices created visibility lastSeen sessions keys closed write add "
-        "mention noReceipts registered reachedOn reached tokenKey hasPush keysVersion listLog"),
+        "mention noReceipts registered reachedOn reached tokenKey hasPush keysVersion listLog "
+        "renewedToken earlierTokens"),
     "Conversation": (
         "kind title open created access quiet dissolved announcement keep orphaned inviters slow "
         "newcomers managed sharedFrom key data tags directory sealable pins membersMentionAll "

@@ -2,9 +2,12 @@
 
 #include "schema/identity.hpp"
 
+#include <algorithm>
 #include <atomic>
+#include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace parley::core {
 
@@ -25,15 +28,40 @@ struct token_keys {
   /// Keys of before the upgrade are accepted until then.
   std::atomic<time_us> unbound_until{0};
 
+  /// A secret that follows from a cluster key.
+  struct signer {
+    uint64_t name = 0;
+    std::string secret;
+  };
+
+  /// If there are any, they take the place of `secret`, and the first one signs.
+  std::atomic<std::shared_ptr<const std::vector<signer>>> signers{};
+
+  /// Returns 0 if `secret` signs.
+  uint64_t name_of_signer() const {
+    auto all = signers.load();
+    return all ? all->front().name : 0;
+  }
+
+  bool has_dropped(uint64_t name) const {
+    auto all = name != 0 ? signers.load() : nullptr;
+    return all && std::ranges::count(*all, name, &signer::name) == 0;
+  }
+
   /// Returns the key to sign with.
   std::string bind(std::string_view own) const {
-    return signs_unbound ? std::string{own} : derive_secret(secret, own);
+    auto all = signers.load();
+    return signs_unbound ? std::string{own} : derive_secret(all ? all->front().secret : secret, own);
   }
 
   /// Returns true if `is_signed_with` holds for a key that is valid now.
   template <class Check>
   bool accepts(std::string_view own, time_us now, Check is_signed_with) const {
-    return (!secret.empty() && is_signed_with(derive_secret(secret, own)))
+    auto is_by = [&](const std::string& x) {
+      return !x.empty() && is_signed_with(derive_secret(x, own));
+    };
+    auto all = signers.load();
+    return (all ? std::ranges::any_of(*all, is_by, &signer::secret) : is_by(secret))
            || ((signs_unbound || now < unbound_until) && is_signed_with(std::string{own}));
   }
 

@@ -268,15 +268,6 @@ BOOST_AUTO_TEST_CASE(a_quiet_link_stays_open) {
   BOOST_TEST(here.open(now));
 }
 
-BOOST_AUTO_TEST_CASE(another_cluster_is_not_listened_to) {
-  core::link stranger{{cluster + 1, {1}, 9, 1}, {2}};
-  stranger.connected(now);
-  stranger.say(mail(1));
-  auto got = pass(stranger, there);
-  BOOST_TEST(got.mails.empty());
-  BOOST_TEST(!got.renewed);
-}
-
 BOOST_AUTO_TEST_CASE(a_burst_for_many_shards_crosses_once) {
   stored_message message{
     7,
