@@ -1,5 +1,6 @@
 #include "persistence/store_check.hpp"
 
+#include "persistence/backup/node/needed_files.hpp"
 #include "schema/client/content.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
@@ -120,11 +121,16 @@ conversation_id conversation_of(std::string_view key) {
   return keys::conversation_at_end(key.substr(0, owner_bytes));
 }
 
+user_id user_in(std::string_view key) {
+  return keys::user_at_end(key.substr(0, owner_bytes));
+}
+
 } // namespace
 
 store_check::store_check(const row_view& rows, bool alone,
                          std::function<bool(const file_ref&)> has_file, complaint complain)
-    : rows_(rows), alone_(alone), has_file_(std::move(has_file)), complain_(std::move(complain)) {
+    : rows_(rows), alone_(alone), has_file_(std::move(has_file)), complain_(std::move(complain)),
+      relations_(rows, [this](conversation_id id) { return head_of(id); }, complain_) {
   // nop
 }
 
@@ -147,7 +153,9 @@ void store_check::read(shard_id shard) {
     look_at(key[1], key, value);
     return true;
   });
-  check_names();
+  settle_doubts();
+  for (auto& x : std::exchange(names_, {}))
+    relations_.compare_file(x.in, x.seq, x.by, x.file);
   check_entries();
   auto raft = static_cast<uint8_t>(keys::raft_range | shard.value);
   scan(keys::with_prefix(key{}.byte(raft)), [this](std::string_view key, std::string_view value) {
@@ -196,8 +204,10 @@ void store_check::look_at_messages(std::string_view key, std::string_view row) {
   auto& known = conversations_[id];
   auto name = "conversation " + in_hex(id);
   if (auto next = std::max(known.first, known.head + 1); seq > next)
-    complain_(name + ": messages " + std::to_string(next) + " to " + std::to_string(seq - 1)
-              + " are missing");
+    doubts_.push_back({id,
+                       {},
+                       name + ": messages " + std::to_string(next) + " to "
+                         + std::to_string(seq - 1) + " are missing"});
   for (; !row.empty(); ++seq) {
     auto bytes = first_message(row);
     auto stored = bytes.empty() ? std::nullopt : wire::decode_server(bytes);
@@ -213,15 +223,10 @@ void store_check::look_at_messages(std::string_view key, std::string_view row) {
   }
 }
 
-void store_check::check_names() {
-  for (auto& x : std::exchange(names_, {})) {
-    std::optional<std::string> row;
-    if (auto read = read_row(rows_, keys::kept_file(x.by, x.file.id()), row); !read.ok())
-      complain_(read.text);
-    else if (!row)
-      complain_("conversation " + in_hex(x.in) + ": message " + std::to_string(x.seq)
-                + " names a file that its sender has not got");
-  }
+void store_check::settle_doubts() {
+  for (auto& x : std::exchange(doubts_, {}))
+    if (!relations_.is_ending(x.in) && !relations_.is_leaving(x.user))
+      complain_(x.text);
 }
 
 // -- the indexes of tenants --------------------------------------------------------------------
@@ -278,22 +283,31 @@ void store_check::compare(shard_id shard) {
     return true;
   });
   if (!alone_)
-    return;
+    return settle_doubts();
   scan(keys::with_prefix(prefix(shard.value, 'b')), [this](auto key, auto value) {
     if (auto x = record::decode<record::mailbox>(value))
-      not_behind(keys::conversation_at_end(key), x->read_seq, "a reader");
+      not_behind(keys::conversation_at_end(key), x->read_seq, "a reader", user_in(key));
     return true;
   });
   scan(keys::with_prefix(prefix(shard.value, 'v')), [this](auto key, auto value) {
     if (auto x = record::decode<record::cursor>(value))
-      not_behind(keys::conversation_at_end(key), x->seq, "a device");
+      not_behind(keys::conversation_at_end(key), x->seq, "a device", user_in(key));
     return true;
   });
-  scan(keys::with_prefix(prefix(shard.value, 'y')), [this](auto, auto value) {
-    if (auto x = record::decode<record::kept_file>(value); x && !has_file_(x->file))
-      complain_("file " + to_hex(x->file.hash_bytes()) + " is not on the disk");
-    return true;
-  });
+  settle_doubts();
+  check_files(shard);
+  relations_.compare(shard);
+}
+
+void store_check::check_files(shard_id shard) {
+  std::vector<file_ref> page;
+  for (needed_files needed{shard}; !needed.ended();) {
+    if (auto read = needed.read_page(rows_, page); !read.ok())
+      return complain_(read.text);
+    for (auto& file : page)
+      if (!has_file_(file))
+        complain_("file " + to_hex(file.hash_bytes()) + " is not on the disk");
+  }
 }
 
 /// Returns the record that must exist for a member's stay. In a direct chat a stay begins with the
@@ -306,12 +320,16 @@ seq_t store_check::seq_of_entry(conversation_id id, const record::member& x) con
   return is_empty ? 0 : x.joined - 1;
 }
 
-void store_check::not_behind(conversation_id id, seq_t seq, const char* who) {
+seq_t store_check::head_of(conversation_id id) const {
   auto known = conversations_.find(id);
-  auto head = known == conversations_.end() ? 0 : known->second.head;
-  if (seq > head)
-    complain_("conversation " + in_hex(id) + " ends at " + std::to_string(head) + ", and " + who
-              + " is at " + std::to_string(seq));
+  return known == conversations_.end() ? 0 : known->second.head;
+}
+
+void store_check::not_behind(conversation_id id, seq_t seq, const char* who, user_id owner) {
+  if (auto head = head_of(id); seq > head)
+    doubts_.push_back({id, owner,
+                       "conversation " + in_hex(id) + " ends at " + std::to_string(head) + ", and "
+                         + who + " is at " + std::to_string(seq)});
 }
 
 } // namespace parley

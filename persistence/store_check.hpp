@@ -1,6 +1,7 @@
 #pragma once
 
 #include "persistence/store.hpp"
+#include "persistence/store_relations.hpp"
 #include "schema/file_ref.hpp"
 #include "schema/record.hpp"
 
@@ -35,7 +36,8 @@ struct store_counts {
 ///   - of every conversation each message is there, from the first that is kept to the last;
 ///   - a tenant's index names exactly its users, conversations and cases, and guests that exist;
 ///   - nobody has read, received or joined behind the last message;
-///   - who wrote a message that names a file has the file, and so has the disk.
+///   - who wrote a message that names a file has the file, and so has the disk;
+///   - lists and contacts agree with their conversations (store_relations.hpp).
 ///
 /// A node of a cluster has rows of one shard that are newer than those of another, and not
 /// all files: there only the first three count, and what one shard says of itself.
@@ -76,21 +78,32 @@ private:
     seq_t seq = 0;
   };
 
+  /// A complaint that does not count while the conversation or the user is being deleted.
+  struct doubt {
+    conversation_id in;
+    user_id user;
+    std::string text;
+  };
+
   void scan(const key_range& range, const row_view::visitor& visit);
   void count(char kind, std::string_view key, std::string_view value);
   void look_at(char kind, std::string_view key, std::string_view value);
   void look_at_messages(std::string_view key, std::string_view row);
-  void check_names();
+  void check_files(shard_id shard);
+  void settle_doubts();
+  seq_t head_of(conversation_id id) const;
   void expect_entry(char kind, std::string_view key, std::string_view value);
   void check_entries();
   bool is_of_guest(const key& entry);
   seq_t seq_of_entry(conversation_id id, const record::member& x) const;
-  void not_behind(conversation_id id, seq_t seq, const char* who);
+  void not_behind(conversation_id id, seq_t seq, const char* who, user_id owner = {});
 
   const row_view& rows_;
   bool alone_;
   std::function<bool(const file_ref&)> has_file_;
   complaint complain_;
+  store_relations relations_;
+  std::vector<doubt> doubts_;
   store_counts counts_;
   std::unordered_map<conversation_id, known_conversation> conversations_;
   std::vector<name> names_;        ///< Of the shard that is read.

@@ -182,6 +182,42 @@ BOOST_AUTO_TEST_CASE(finds_a_tenants_row_without_its_entry_and_the_reverse) {
   }
 }
 
+BOOST_AUTO_TEST_CASE(finds_a_list_that_is_ahead_or_behind_without_news_on_the_way) {
+  record::mailbox box;
+  box.joined = 1;
+  box.version = 2;
+  put(keys::mailbox(bob, chat), record::encode(box));
+  BOOST_TEST(complaint().ends_with("lists it, and never was a member"));
+  put(keys::member(chat, bob), record::encode(record::member{"bob", false, 1}));
+  BOOST_TEST(complaint().ends_with("lists a later version of it"));
+  erase(keys::mailbox(bob, chat));
+  BOOST_TEST(complaint().ends_with("is a member, and does not list it"));
+  put(keys::outbox(chat, 1), record::encode(record::outbox{}));
+  BOOST_TEST(complaints().empty());
+}
+
+BOOST_AUTO_TEST_CASE(finds_a_contact_that_its_chat_does_not_have) {
+  put(keys::contact(bob, ada), record::encode(record::contact{ada, "ada", 2}));
+  BOOST_TEST(complaint().ends_with("has a later version of its contact"));
+  put(keys::contact(bob, ada),
+      record::encode(record::contact{ada, "ada", 0, wire::contact_state::contact}));
+  BOOST_TEST(complaint().ends_with("has another contact or block"));
+}
+
+BOOST_AUTO_TEST_CASE(accepts_a_conversation_that_its_tenants_deletion_has_half_erased) {
+  auto north = tenant_owner("north");
+  record::conversation conversation;
+  conversation.created = 1;
+  conversation.tenant = "north";
+  put(keys::conversation(chat), record::encode(conversation));
+  put(keys::tenant_entry(north, keys::entry_kind::chat, chat), record::encode(record::counter{1}));
+  erase(keys::message(chat, 1));
+  BOOST_TEST(complaint() == name + ": messages 1 to 2 are missing");
+  put(keys::tenant(north),
+      record::encode(record::tenant{"north", 1, wire::tenant_state::deleting}));
+  BOOST_TEST(complaints().empty());
+}
+
 BOOST_AUTO_TEST_CASE(finds_a_guest_without_an_account) {
   auto entry_of = [](user_id x) {
     return keys::tenant_entry(tenant_owner("north"), keys::entry_kind::guest, x);
