@@ -15,29 +15,6 @@ namespace {
 
 constexpr auto last_index = std::numeric_limits<raft::index_t>::max() - 1;
 
-/// Its clients know it by the deployment. The node's own row has the key for requests if that was
-/// derived from the cluster key.
-status keep_deployment(const store& rows, effect& out) {
-  std::optional<std::string> identity;
-  std::optional<std::string> map;
-  std::optional<std::string> own;
-  if (auto read = read_row(rows, keys::incarnation(), own); !read.ok())
-    return read;
-  if (auto read = read_row(rows, keys::identity(), identity); !read.ok())
-    return read;
-  if (auto read = read_row(rows, keys::known_map(), map); !read.ok())
-    return read;
-  auto known = identity ? record::decode<record::node_identity>(*identity) : std::nullopt;
-  auto last = map ? decode_cluster_map(*map) : std::nullopt;
-  if (!known || !last)
-    return {};
-  out.put(keys::deployment(), frame{deployment_identity::of_cluster(*last, known->cluster)});
-  if (last->incarnation.request_key.empty() && own)
-    last->incarnation.request_key = decode_incarnation(*own).value_or(incarnation{}).request_key;
-  out.put(keys::incarnation(), encode(last->incarnation));
-  return {};
-}
-
 effect forget_cluster() {
   effect result;
   for (uint8_t i = 0; i < group_count; ++i) {
@@ -52,6 +29,28 @@ effect forget_cluster() {
 }
 
 } // namespace
+
+/// The node's own row has the key for requests if that was derived from the cluster key.
+status read_known_cluster(const row_view& rows, std::optional<known_cluster>& out) {
+  std::optional<std::string> identity;
+  std::optional<std::string> map;
+  std::optional<std::string> own;
+  if (auto read = read_row(rows, keys::incarnation(), own); !read.ok())
+    return read;
+  if (auto read = read_row(rows, keys::identity(), identity); !read.ok())
+    return read;
+  if (auto read = read_row(rows, keys::known_map(), map); !read.ok())
+    return read;
+  auto known = identity ? record::decode<record::node_identity>(*identity) : std::nullopt;
+  auto last = map ? decode_cluster_map(*map) : std::nullopt;
+  if (!known || !last)
+    return {};
+  last->deployment = deployment_identity::of_cluster(*last, known->cluster);
+  if (last->incarnation.request_key.empty() && own)
+    last->incarnation.request_key = decode_incarnation(*own).value_or(incarnation{}).request_key;
+  out = {known->node, *std::move(last)};
+  return {};
+}
 
 status read_unapplied(const row_view& rows, group_id group, std::vector<effect>& out, bool& whole) {
   std::optional<std::string> replacing;
@@ -84,8 +83,13 @@ status stand_alone(store& rows) {
     return {ec::forbidden, "this node had only " + std::to_string(shard_count - missing) + " of "
                              + std::to_string(shard_count) + " shards"};
   changes.push_back(forget_cluster());
-  if (auto kept = keep_deployment(rows, changes.back()); !kept.ok())
-    return kept;
+  std::optional<known_cluster> known;
+  if (auto read = read_known_cluster(rows, known); !read.ok())
+    return read;
+  if (known) { // Its clients know it by the deployment.
+    changes.back().put(keys::deployment(), frame{known->map.deployment});
+    changes.back().put(keys::incarnation(), encode(known->map.incarnation));
+  }
   return rows.write(changes, store::space::reserve);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/error.hpp"
+#include "schema/peer/cluster_map.hpp"
 #include "schema/rows/effect.hpp"
 
 #include <vector>
@@ -9,6 +10,15 @@ namespace parley {
 
 class row_view;
 class store;
+
+/// A cluster as the store of one of its nodes describes it.
+struct known_cluster {
+  node_id node;
+  cluster_map map; ///< Has the deployment and the key for requests, also if they were derived.
+};
+
+/// Leaves `out` empty for the store of a single node.
+status read_known_cluster(const row_view& rows, std::optional<known_cluster>& out);
 
 /// Adds to `out` the changes that the log of a group has and its rows have not. `whole` is false if
 /// the rows are not all here.

@@ -14,6 +14,10 @@ add_executable(judge clients/judge.cpp)
 target_compile_options(judge PRIVATE ${TEST_OPTIONS})
 target_link_libraries(judge PRIVATE parley_checker nlohmann_json::nlohmann_json)
 
+add_executable(forget-shards rescue/forget_shards.cpp)
+target_compile_options(forget-shards PRIVATE ${TEST_OPTIONS})
+target_link_libraries(forget-shards PRIVATE parley_persistence)
+
 file(GLOB FAKETIME /usr/lib/*/faketime/libfaketimeMT.so.1)
 parley_test_program(node_tests LIBS parley_test_support parley_client PkgConfig::JWT
   DEFINES FAKETIME="${FAKETIME}" RELEASED_BOT="$<TARGET_FILE:released_bot>")
@@ -38,4 +42,6 @@ foreach(STEM ${FILES})
   parley_python_test(${STEM} LABEL process)
 endforeach()
 parley_python_test(http/api_document_test)
+add_dependencies(needs-mending_test forget-shards)
+add_dependencies(needs-rescue_test forget-shards)
 add_dependencies(needs-side_by_side_test bench-floor peerload)

@@ -57,11 +57,12 @@ processes() {
   done
   echo "campaign: library_test, which compiles the library anew"
   PARLEY_LONG=yes build/tests/library_test
-  for test in full_list_test agents_cluster_test push_faults_test push_cluster_test; do
+  for test in full_list_test agents_cluster_test push_faults_test push_cluster_test rescue_test; do
     echo "campaign: $test at its full size"
     PARLEY_LONG=yes build/tests/$test
   done
   campaign $((rounds * 5)) move_test
+  campaign $rounds mending_test
   campaign $rounds persistence_log_test
   campaign $rounds power_loss_test
   campaign $rounds kill_points_test

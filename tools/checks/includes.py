@@ -120,6 +120,9 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     # They check a setup file as the node would.
     (r"tools/parleyctl/setup/plan_\w+\.cpp", {"actors", "actors/core/push", "actors/core/session",
                                               "actors/core/settings", "actors/core/webhooks"}),
+    # They write rows as rooms and inboxes would.
+    (r"tools/parleyctl/rescue/mend_\w+\.cpp", {"actors/core/base", "actors/core/room",
+                                               "actors/core/timeline"}),
     (r"node/tls_errors\.cpp", {"openssl"}),  # What CAF leaves behind there.
 ]
 

@@ -15,6 +15,7 @@
 #include "tools/parleyctl/commands/store_commands.hpp"
 #include "tools/parleyctl/commands/webhook_commands.hpp"
 #include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/rescue/rescue_command.hpp"
 #include "tools/parleyctl/transfer/transfer_commands.hpp"
 #include "tools/text/printable.hpp"
 #include "tools/text/suggestion.hpp"
@@ -154,6 +155,7 @@ options parse_options(int argc, char** argv) {
   add_operator_commands(app, result);
   add_transfer_commands(app, result);
   add_backup_commands(app, result);
+  add_rescue_command(app, result);
   add_store_commands(app, result);
   add_check_web(app, result);
   add_health(app, result);

@@ -1,6 +1,7 @@
 """What a move, an erasure and `store check` do with each kind of row in schema/keys.hpp.
 
 row_kinds_test.py fails until a new kind has its line here, and tries each line on a real row.
+A kind that depends on another shard also needs a step in tools/parleyctl/rescue/mending.hpp.
 """
 import enum
 from typing import NamedTuple
@@ -43,7 +44,7 @@ COMPARES = Check.COMPARES
 OF_SHARDS = {
     "a user": Kind(KEPT, BLANK),
     "b user conversation": Kind(KEPT, GONE, COMPARES),
-    "k user user": Kind(KEPT, GONE),  # Only blocks move.
+    "k user user": Kind(KEPT, GONE, COMPARES),  # Only blocks move.
     "v user device conversation": Kind(LEFT, GONE, COMPARES),
     "c conversation": Kind(KEPT, BLANK, COMPARES),
     "m conversation user": Kind(KEPT, BLANK, COMPARES),
@@ -80,7 +81,7 @@ OF_SHARDS = {
     "U user conversation": Kind(OWN, GONE),
     "B file": Kind(LEFT, BLANK),
     "y file user": Kind(KEPT, BLANK, COMPARES),
-    "z user conversation seq": Kind(KEPT, BLANK),
+    "z user conversation seq": Kind(KEPT, BLANK, COMPARES),
     "g user": Kind(KEPT, BLANK),
     "u user slot2": Kind(OWN, GONE),
     "p user conversation": Kind(OWN, BLANK, untried="rests_test.py has a list that is long enough"),

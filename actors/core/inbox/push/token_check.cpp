@@ -3,6 +3,7 @@
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
 #include "schema/limits/push.hpp"
+#include "schema/rows/derived_keys.hpp"
 #include "schema/text/base64.hpp"
 
 #include <algorithm>
@@ -106,7 +107,7 @@ record::push_token token_of(const wire::set_push& x, const push_app& app) {
 }
 
 token_id id_of(const record::push_token& x) {
-  return same_bits<token_id>(keys::user_at_end(hash_token(x.address).substr(0, sizeof(token_id))));
+  return id_of_token(x.address);
 }
 
 } // namespace parley::core

@@ -4,18 +4,10 @@
 #include "actors/core/timeline/shown_cases.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/messages.hpp"
+#include "schema/rows/derived_keys.hpp"
 #include "schema/tenants.hpp"
 
 namespace parley::core {
-
-namespace {
-
-/// What stands for the seq in the naming rows of a case: no message has it, and no other case.
-seq_t naming_place(seq_t of_case, seq_t record) {
-  return keys::outbox_of_files | (of_case << 24 ^ record);
-}
-
-} // namespace
 
 case_book::case_book(room_state& room, room_log& log, lookups& reads)
     : room_(room), log_(log), reads_(reads) {
