@@ -2,6 +2,7 @@
 parley_library(parley_node)
 parley_unit(parley_node node *.cpp backup/*.cpp dev/*.cpp http/*.cpp log/*.cpp EXCEPT "/(allocator|main|tls_errors)\\.cpp")
 parley_unit(parley_node options options/*.cpp)
+parley_unit(parley_node secrets secrets/*.cpp)
 target_link_libraries(parley_node
   PUBLIC parley_actors prometheus-cpp::core
   PRIVATE parley_jwt parley_pages parley_persistence parley_cli CURL::libcurl)

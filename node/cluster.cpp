@@ -5,7 +5,6 @@
 #include "actors/cluster/replica.hpp"
 #include "actors/core/cluster/membership.hpp"
 #include "persistence/raft/rows.hpp"
-#include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/raft.hpp"
 #include "schema/record.hpp"
@@ -16,16 +15,6 @@
 namespace parley {
 
 namespace {
-
-constexpr size_t key_bytes = 32;
-
-/// The first eight bytes as a number other than 0.
-uint64_t number_of(std::string_view bytes) {
-  uint64_t result = 0;
-  for (auto c : bytes.substr(0, sizeof result))
-    result = result << 8 | static_cast<unsigned char>(c);
-  return result | 1;
-}
 
 /// Beats for all groups and peers of a node, so that heartbeats to one node
 /// travel in one frame. No shard begins before the node knows its incarnation.
@@ -54,18 +43,14 @@ void found_groups(const cluster_map& map, node_id self, effect& out) {
       out.cleared.push_back(keys::everything(group));
 }
 
-} // namespace
-
-status read_cluster_key(const std::filesystem::path& file, cluster_secrets& out) {
-  auto key = read_hex(file);
-  if (!key || key->size() != key_bytes)
-    return {ec::malformed, "cannot read a cluster key (64 hex digits) from " + file.string()};
-  out.cluster = number_of(derive_secret(*key, "cluster"));
-  out.service_token = derive_secret(*key, "service");
-  out.request_key = derive_secret(*key, "requests");
-  out.token_secret = derive_secret(*key, "tokens");
-  return {};
+/// The map carries what the first cluster key gave, so that it outlasts that key.
+void pin_identity(cluster_map& map, const cluster_secrets& secrets, const incarnation& own) {
+  map.deployment = deployment_identity::of_cluster(map, secrets.cluster);
+  if (map.incarnation.request_key.empty())
+    map.incarnation.request_key = own.request_key.empty() ? secrets.request_key : own.request_key;
 }
+
+} // namespace
 
 status check_identity(const store& disk, const node_options& options,
                       const cluster_secrets& secrets, const incarnation& own, cluster_start& found,
@@ -85,7 +70,8 @@ status check_identity(const store& disk, const node_options& options,
                            + " of a cluster; give --node and --cluster-key")
                  : status{};
   if (known && known->cluster != secrets.cluster)
-    return refused("belongs to another cluster");
+    return refused(
+      "belongs to another cluster; if the cluster key is changing, --cluster-key needs the old key too, unless a running node has the new one");
   if (known && known->node != options.self)
     return refused("belongs to node " + std::to_string(known->node.value) + ", not to " + name);
   auto founds_alone = !options.join && options.nodes.size() == 1;
@@ -107,6 +93,7 @@ status check_identity(const store& disk, const node_options& options,
       return refused("belongs to " + name
                      + ", which was removed from the cluster; it can be deleted");
     found = {*std::move(decoded), known->disk, known->founded_with};
+    pin_identity(found.map, secrets, own);
     return {};
   }
   if (options.nodes.empty())
@@ -130,12 +117,14 @@ status check_identity(const store& disk, const node_options& options,
   found.map.deployment = deployment.value_or("");
   if (!options.join)
     found.map.incarnation = own;
+  pin_identity(found.map, secrets, own);
   if (founds_alone || restored)
     found_groups(found.map, options.self, out);
   found.disk = random_number();
   out.put(keys::known_map(), encode(found.map));
-  out.put(keys::identity(), record::encode(record::node_identity{secrets.cluster, options.self,
-                                                                 found.disk, found.founded_with}));
+  out.put(keys::identity(),
+          record::encode(record::node_identity{secrets.cluster, options.self, found.disk,
+                                               found.founded_with, key_names(secrets.keys.get())}));
   return {};
 }
 
@@ -143,18 +132,19 @@ namespace {
 
 /// Tells the node what a map says of its deployment and its incarnation.
 void learn_identity(const cluster_map& map, const cluster_secrets& secrets, directory& dir) {
-  dir.deployment =
-    std::make_shared<const std::string>(deployment_identity::of_cluster(map, secrets.cluster));
+  dir.deployment = std::make_shared<const std::string>(map.deployment);
   auto own = map.incarnation;
   if (dir.founded_with == 0) // It has joined.
     dir.founded_with = static_cast<uint64_t>(own.restored_from);
   dir.incarnation_id = own.id;
-  if (own.id == incarnation::undrawn || dir.incarnation.load())
+  if (own.id == incarnation::undrawn)
     return;
+  if (dir.incarnation.load()) { // A late founder may have begun with a later key than the others.
+    dir.incarnation = std::make_shared<const incarnation>(std::move(own));
+    return;
+  }
   if (own.token_secret.empty())
-    own.token_secret = secrets.token_secret;
-  if (own.request_key.empty())
-    own.request_key = secrets.request_key;
+    sign_with(secrets.keys.get(), dir);
   dir.begin_incarnation(std::move(own));
 }
 

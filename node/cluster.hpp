@@ -3,6 +3,7 @@
 #include "actors/cluster/connector.hpp"
 #include "node/node_network.hpp"
 #include "node/options/options.hpp"
+#include "node/secrets/cluster_keys.hpp"
 #include "persistence/store.hpp"
 #include "schema/rows/effect.hpp"
 
@@ -11,18 +12,6 @@
 #include <vector>
 
 namespace parley {
-
-/// What follows from the key that all nodes of a cluster share.
-struct cluster_secrets {
-  uint64_t cluster = 0;      ///< Its id: frames of another are not listened to.
-  std::string service_token; ///< Of the service account, the same on all nodes.
-  std::string request_key;   ///< Hides the names of requests, unless the map has another.
-  std::string token_secret;  ///< Signs short tokens and tickets, unless the map has another.
-};
-
-/// Reads the key file: 64 hex digits, 32 random bytes. An error is one line for
-/// the operator.
-status read_cluster_key(const std::filesystem::path& file, cluster_secrets& out);
 
 /// What a node of a cluster begins with.
 struct cluster_start {

@@ -28,10 +28,36 @@ std::string ask_exchange(caf::actor_system& system, const address& at, const fra
   return result;
 }
 
+/// Asks with one key after the other, until one is not refused.
+std::string ask_for_map(node_network& network, const address& at, const key_list& cluster_keys,
+                        const std::optional<replace_node>& replacement,
+                        std::chrono::milliseconds patience) {
+  std::string answer;
+  for (auto& key : cluster_keys) {
+    answer = ask_exchange(network.system(), at, newcomer::question(link_key_of(key), replacement),
+                          patience);
+    if (answer.empty() || newcomer::map_in(answer))
+      break;
+  }
+  return answer;
+}
+
+bool is_known_to_others(const record::node_identity& self, const cluster_map& last,
+                        node_network& network, const key_list& cluster_keys) {
+  return std::ranges::any_of(last.nodes, [&](const cluster_node& other) {
+    if (other.id == self.node)
+      return false;
+    auto map = newcomer::map_in(
+      ask_for_map(network, other.at, cluster_keys, {}, limits::peer_speaks_within));
+    auto known = map ? map->find(self.node) : nullptr;
+    return known != nullptr && known->disk == self.disk;
+  });
+}
+
 class enquiry {
 public:
-  enquiry(node_network& network, uint64_t cluster, node_options& options)
-      : cluster_(cluster), options_(options),
+  enquiry(node_network& network, key_list cluster_keys, node_options& options)
+      : keys_(std::move(cluster_keys)), options_(options),
         self_(*std::ranges::find(options.nodes, options.self, &cluster_node::id)),
         network_(network) {
     // nop
@@ -54,8 +80,7 @@ private:
     // A silent host must not hold up an ordinary start. It can refuse this node later.
     auto needs_answer = options_.replace_lost || !options_.objects.restore.empty();
     auto patience = needs_answer ? limits::peer_speaks_within : limits::peer_retry;
-    auto question = newcomer::question(cluster_, replacement_);
-    auto answer = ask_exchange(network_.system(), other.at, question, patience);
+    auto answer = ask_for_map(network_, other.at, keys_, replacement_, patience);
     auto map = newcomer::map_in(answer);
     if (map && options_.objects.restore_choice != restore_as::undecided
         && map->incarnation.id == incarnation::original)
@@ -118,7 +143,7 @@ private:
     end_process("event=not-in-cluster text={}", refusal.text);
   }
 
-  uint64_t cluster_;
+  key_list keys_;
   node_options& options_;
   cluster_node self_;
   node_network& network_;
@@ -129,7 +154,7 @@ private:
 
 } // namespace
 
-status settle_number(const store& disk, node_network& network, uint64_t cluster,
+status settle_number(const store& disk, node_network& network, const key_list& cluster_keys,
                      node_options& options) {
   if (options.nodes.size() < 2)
     return {};
@@ -137,13 +162,33 @@ status settle_number(const store& disk, node_network& network, uint64_t cluster,
   if (auto read = read_row(disk, keys::starts(), starts); !read.ok())
     return read;
   if (!starts)
-    return enquiry{network, cluster, options}.run();
+    return enquiry{network, cluster_keys, options}.run();
   std::optional<std::string> row;
   auto read = read_row(disk, keys::identity(), row);
   auto known = row ? record::decode<record::node_identity>(*row) : std::nullopt;
   if (options.replace_lost && known && known->node.value >= limits::first_replacement)
     options.self = known->node;
   return read;
+}
+
+status recognize_cluster(const store& disk, node_network& network, cluster_secrets& secrets) {
+  std::optional<std::string> identity;
+  std::optional<std::string> map;
+  auto done = read_row(disk, keys::identity(), identity);
+  if (done.ok())
+    done = read_row(disk, keys::known_map(), map);
+  auto self = identity ? record::decode<record::node_identity>(*identity) : std::nullopt;
+  auto last = map ? decode_cluster_map(*map) : std::nullopt;
+  if (!self || !last)
+    return done;
+  auto given = secrets.keys.get();
+  auto names = key_names(given);
+  if (auto first = std::ranges::find(given, self->cluster, link_key_of); first != given.end())
+    secrets.derive_from(*first);
+  else if (std::ranges::find_first_of(names, self->cluster_keys) != names.end()
+           || is_known_to_others(*self, *last, network, given))
+    secrets.cluster = self->cluster;
+  return {};
 }
 
 } // namespace parley

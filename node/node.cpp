@@ -20,6 +20,7 @@
 #include "node/fence_watch.hpp"
 #include "node/first_start.hpp"
 #include "node/log/audit_log.hpp"
+#include "node/secrets/key_watch.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
@@ -183,6 +184,9 @@ status node::open(node_options options) {
   admin_tls_ = options.admin_tls;
   spawn_all(options);
   read_settings();
+  key_watch_ = std::make_unique<key_watch>(
+    options, key_watch::node_keys{secrets_.keys, files_key_, backup_key_}, bucket_, disk_, epoch_,
+    dir_);
   fence_watch_ = std::make_unique<fence_watch>(
     backup_context{{}, {}, bucket_, options.objects.s3, backup_key_}, dir_);
   fence_watch_->wait_for_first_look();
@@ -204,9 +208,12 @@ status node::open(node_options options) {
 }
 
 status node::open_network(node_options& options) {
-  network_ = std::make_unique<node_network>(options.between_nodes, secrets_.cluster, dir_);
+  link_with(secrets_.keys.get(), *dir_);
+  network_ = std::make_unique<node_network>(options.between_nodes, dir_);
   auto opened = network_->open();
-  return opened.ok() ? settle_number(*disk_, *network_, secrets_.cluster, options) : opened;
+  if (opened.ok())
+    opened = recognize_cluster(*disk_, *network_, secrets_);
+  return opened.ok() ? settle_number(*disk_, *network_, secrets_.keys.get(), options) : opened;
 }
 
 void node::rule_web(const node_options& options) {
@@ -429,6 +436,7 @@ void node::stop() {
   }
   http_.reset();
   fence_watch_.reset();
+  key_watch_.reset();
   if (backups_)
     std::exchange(backups_, nullptr)->stop();
   caf::scoped_actor self{engine_->system()};

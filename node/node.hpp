@@ -30,6 +30,7 @@ class cluster_backups;
 class disk_cipher;
 class fence_watch;
 class file_bucket;
+class key_watch;
 
 /// One node: opens the store, spawns every actor that lives as long as the
 /// node, and listens. The only place that knows them all.
@@ -150,7 +151,8 @@ private:
   std::shared_ptr<file_store> files_;
   std::shared_ptr<const disk_cipher> cipher_; ///< Of both; none: they are plain.
   std::shared_ptr<file_bucket> bucket_;       ///< Null without --files.
-  std::string backup_key_;
+  shared_keys files_key_;
+  shared_keys backup_key_;
   std::stop_source stopping_; ///< Ends the requests to the bucket, and a move of the clock.
   std::optional<runtime> engine_;
   directory_ptr dir_ = std::make_shared<directory>();
@@ -169,6 +171,7 @@ private:
   std::shared_ptr<cluster_backups> backups_;
   std::function<std::optional<shipping_state>()> shipping_; ///< Any thread may call it.
   std::unique_ptr<fence_watch> fence_watch_;
+  std::unique_ptr<key_watch> key_watch_;
   admin_listener_actor admin_listener_;
   std::optional<operator_calls> operators_; ///< None: the node takes no orders.
   std::unique_ptr<http_endpoint> http_;

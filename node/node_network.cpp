@@ -42,9 +42,9 @@ status wait_for_own_name(const std::string& host) {
 
 } // namespace
 
-node_network::node_network(const node_tls& tls, uint64_t cluster, directory_ptr dir)
+node_network::node_network(const node_tls& tls, directory_ptr dir)
     : encrypted_(tls.enabled()), certificate_(tls), runtime_(runtime_for_nodes()) {
-  exchange_ = system().spawn(exchange, cluster, std::move(dir), started_);
+  exchange_ = system().spawn(exchange, std::move(dir), started_);
 }
 
 status node_network::open() {

@@ -9,7 +9,7 @@ namespace parley {
 /// own, so that no burst of clients delays a heartbeat.
 class node_network {
 public:
-  node_network(const node_tls& tls, uint64_t cluster, directory_ptr dir);
+  node_network(const node_tls& tls, directory_ptr dir);
 
   /// Reads the certificate, if there is one. Call it before the first connection.
   status open();

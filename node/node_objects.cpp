@@ -4,7 +4,6 @@
 #include "node/options/options_shared.hpp"
 #include "persistence/backup/cluster/cluster_restore.hpp"
 #include "persistence/backup/restored_state.hpp"
-#include "persistence/data_key.hpp"
 #include "persistence/objects/file_bucket.hpp"
 #include "schema/text/utc.hpp"
 
@@ -15,10 +14,6 @@
 namespace parley {
 
 namespace {
-
-status read_optional_key(const std::filesystem::path& file, std::string& out) {
-  return file.empty() ? status{} : read_data_key(file, out);
-}
 
 shard_set shards_of_founder(const node_options& options) {
   shard_set result;
@@ -34,15 +29,15 @@ shard_set shards_of_founder(const node_options& options) {
 
 status node::open_object_stores(const node_options& options) {
   auto& how = options.objects;
-  std::string files_key;
-  auto done = read_optional_key(how.backup_key, backup_key_);
+  auto done = read_private_keys(how.backup_key, backup_key_);
   if (done.ok())
-    done = read_optional_key(how.files_key, files_key);
-  dir_->shared_settings = std::make_shared<const std::vector<shared_setting>>(shared_settings_of(options, files_key, backup_key_));
+    done = read_private_keys(how.files_key, files_key_);
+  dir_->shared_settings = std::make_shared<const std::vector<shared_setting>>(
+    shared_settings_of(options, files_key_.first(), backup_key_.first()));
   if (!done.ok() || how.files.empty())
     return done;
   std::unique_ptr<checked_objects> objects;
-  done = checked_objects::open({how.files, how.s3, files_key}, stopping_.get_token(), objects);
+  done = checked_objects::open({how.files, how.s3, files_key_}, stopping_.get_token(), objects);
   if (done.ok())
     bucket_ = std::make_shared<file_bucket>(std::move(objects), options.data_dir / "bucket");
   return done;
@@ -76,7 +71,8 @@ status node::load_backup(const node_options& options) {
     return opened;
   stored_backup from{*target, {}};
   std::vector<std::string> damaged;
-  if (auto read = choose_restore({how.restore_before, how.restore_moment}, from, damaged); !read.ok())
+  if (auto read = choose_restore({how.restore_before, how.restore_moment}, from, damaged);
+      !read.ok())
     return read;
   for (auto& why : damaged)
     log::warn("event=backup-skipped text={}", why);

@@ -1,3 +1,4 @@
+#include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/log.hpp"
 #include "actors/storage/read_settings.hpp"
 #include "node/log/audit_log.hpp"
@@ -175,7 +176,8 @@ status node::read_agreed_format() {
   return {};
 }
 
-/// An account that was made alone gets the token of the cluster as well.
+/// An account that was made alone gets the token of the cluster as well, unless its own was
+/// renewed.
 status node::make_service_account(const std::filesystem::path& data_dir,
                                   const std::optional<std::string>& before, effect& out) {
   auto& shared = secrets_.service_token;
@@ -188,9 +190,15 @@ status node::make_service_account(const std::filesystem::path& data_dir,
       return {ec::storage_failed, "the service account is damaged"};
     account = *std::move(known);
   }
+  if (core::has_renewed_token(account))
+    return write_secret(data_dir / "service.token", account.renewed_token);
   auto device = shared.empty() ? random_number() : digest_of("device", token);
   account.devices.push_back({device_id{device}, hash_token(token), account.created, true});
   out.put(keys::account(user_of("service")), record::encode(account));
+  // A node without the account's shard comes here again, when the token may have been renewed.
+  if (!shared.empty() && !before && epoch_ > 1
+      && std::filesystem::exists(data_dir / "service.token"))
+    return {};
   return write_secret(data_dir / "service.token", token);
 }
 

@@ -77,7 +77,7 @@ std::string first_bytes(const fs::path& dir) {
 
 } // namespace
 
-status read_data_key(const fs::path& file, std::string& out) {
+status check_private(const fs::path& file) {
   struct stat info{};
   if (::stat(file.c_str(), &info) != 0)
     return {ec::storage_failed, "cannot read " + file.string() + ": " + std::strerror(errno)};
@@ -88,6 +88,12 @@ status read_data_key(const fs::path& file, std::string& out) {
                                " defaultMode: 0440"};
   if (info.st_uid != 0 && (info.st_mode & 077) != 0)
     return {ec::forbidden, "others than its owner can use " + file.string() + "; chmod 600 it"};
+  return {};
+}
+
+status read_data_key(const fs::path& file, std::string& out) {
+  if (auto is_private = check_private(file); !is_private.ok())
+    return is_private;
   auto key = read_hex(file);
   if (!key || key->size() != disk_cipher::key_bytes)
     return {ec::malformed, "cannot read a data key (64 hex digits) from " + file.string()};

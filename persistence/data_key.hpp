@@ -14,6 +14,9 @@ class disk_cipher;
 /// Where an encrypted directory has its own key.
 inline constexpr std::string_view sealed_key = "sealed.key";
 
+/// Refuses a key file that others than its owner can use.
+status check_private(const std::filesystem::path& file);
+
 /// Reads an operator's key: 64 hex digits, in a file that only its owner can read. On
 /// an error, one line for the operator.
 status read_data_key(const std::filesystem::path& file, std::string& out);

@@ -31,5 +31,6 @@
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/safety.hpp"
 #include "schema/limits/sealed.hpp"
+#include "schema/limits/secrets.hpp"
 #include "schema/limits/shipping.hpp"
 #include "schema/limits/webhooks.hpp"

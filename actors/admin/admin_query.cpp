@@ -354,6 +354,11 @@ void admin_query_state::show_outcomes() {
   if (refusal_ == ec::conflict && given != nullptr && is_any<add_key>(given->what))
     return refuse(refusal_, "all keys of a service have the tenant of its first key, or none; "
                             "name another service for this key");
+  auto is_of_token = given != nullptr && is_any<change_service_token>(given->what);
+  if (is_of_token && refusal_ == ec::unchanged)
+    return refuse(refusal_, "service.token has not been renewed: run this without --finish first");
+  if (is_of_token && refusal_ == ec::too_many)
+    return refuse(refusal_, "too many earlier tokens are valid: end them with --finish first");
   if (refusal_ != ec::none && (found_.empty() || !order_.empty()))
     return refuse(refusal_);
   if (auto way = std::get_if<admin::ask_way>(&question_)) {

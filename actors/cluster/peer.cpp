@@ -98,6 +98,8 @@ void peer_state::flush_soon() {
 
 void peer_state::flush(bool confirm) {
   flushing_ = false;
+  if (auto keys = dir_->link_keys.load())
+    link_->show_keys(*keys);
   link_->belong_to(dir_->founded_with, dir_->incarnation_id);
   link_->carry_beat(dir_->backlog->beat());
   for (auto& bytes : link_->take(now_of(self).steady, confirm))
@@ -190,6 +192,9 @@ peer_actor spawn_peer(caf::local_actor* parent, node_id other, const core::node_
 
 void exchange_state::hand_over(const std::string& bytes) {
   auto x = decode_peer_frame(bytes);
+  // An answer shows no other key than the sender has shown.
+  auto keys = dir->link_keys.load();
+  auto cluster = x && core::shares_a_key(*x, *keys) ? x->cluster : keys->front();
   auto of_newcomer = x && core::newcomer::is_question(*x, cluster);
   if (!*started) // This node is a newcomer itself.
     return answer(of_newcomer ? core::newcomer::answer(cluster, {})
@@ -244,10 +249,9 @@ void exchange_state::log(node_id from, const std::string& text) {
 }
 
 exchange_actor::behavior_type exchange(self_of<exchange_actor, exchange_state> self,
-                                       uint64_t cluster, directory_ptr dir,
+                                       directory_ptr dir,
                                        std::shared_ptr<const std::atomic<bool>> started) {
   self->state.started = std::move(started);
-  self->state.cluster = cluster;
   self->state.dir = std::move(dir);
   return {
     [self](const std::string& bytes) { self->state.hand_over(bytes); },

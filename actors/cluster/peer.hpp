@@ -80,9 +80,8 @@ struct exchange_state {
   void hand_over(const std::string& bytes);
 
   exchange_actor::pointer self;
-  uint64_t cluster = 0;
   directory_ptr dir;
-  std::shared_ptr<const std::atomic<bool>> started; ///< Until then `dir` must not be read.
+  std::shared_ptr<const std::atomic<bool>> started; ///< Until then `dir` has only `link_keys`.
 
 private:
   std::optional<peer_refusal> refusal_of_origin(const peer_frame& x) const;
@@ -96,7 +95,7 @@ private:
 
 /// Spawned by the composition root.
 exchange_actor::behavior_type exchange(self_of<exchange_actor, exchange_state> self,
-                                       uint64_t cluster, directory_ptr dir,
+                                       directory_ptr dir,
                                        std::shared_ptr<const std::atomic<bool>> started);
 
 } // namespace parley

@@ -4,10 +4,28 @@
 #include "schema/identity.hpp"
 #include "schema/limits/disk.hpp"
 
+#include <algorithm>
+#include <utility>
+
 namespace parley {
 
-std::string backup_context::name_of_key() const {
+namespace {
+
+std::string name_of_backup_key(const std::string& key) {
   return key.empty() ? "" : derive_secret(key, "name of a backup key");
+}
+
+} // namespace
+
+object_place backup_context::place_of(const std::string& target, const std::string& writing) const {
+  auto keys = key.get();
+  if (auto at = std::ranges::find(keys, writing, name_of_backup_key); at != keys.end())
+    std::iter_swap(keys.begin(), at);
+  return {target, s3, shared_keys{std::move(keys)}};
+}
+
+std::string backup_context::name_of_key() const {
+  return name_of_backup_key(key.first());
 }
 
 status backup_context::check(const std::string& target) const {
@@ -18,22 +36,24 @@ status backup_context::check(const std::string& target) const {
   return open_object_store(target, s3, {}, unused);
 }
 
-
 status backup_context::admit(const admin::backup_step& x) const {
-  if (x.key != name_of_key())
+  if (x.key != name_of_backup_key(place_of({}, x.key).key.first()))
     return {ec::forbidden, "its --backup-key differs from that of the node that was asked"};
   return check(x.plan.target);
 }
 
-part_reader backup_context::open_file(shard_id shard, const file_ref& file, std::once_flag& fetched, const std::stop_token& stop) const {
+part_reader backup_context::open_file(shard_id shard, const file_ref& file, std::once_flag& fetched,
+                                      const std::stop_token& stop) const {
   if (!files->has(file) && bucket)
-    return [from = bucket, shard, file, copy = std::string{}](uint64_t part, std::string& bytes) mutable {
+    return [from = bucket, shard, file, copy = std::string{}](uint64_t part,
+                                                              std::string& bytes) mutable {
       auto found = copy.empty() ? from->find(shard, file, copy) : status{};
       return found.ok() ? from->get(copy, file, part, bytes) : found;
     };
   if (!files->has(file) && local.fetch_files)
     std::call_once(fetched, [this, &stop] {
-      for (auto has_ended = local.fetch_files(); !has_ended() && pause_for(limits::backup_looks_every, stop);)
+      for (auto has_ended = local.fetch_files();
+           !has_ended() && pause_for(limits::backup_looks_every, stop);)
         continue;
     });
   return parts_on_disk(*files, file);

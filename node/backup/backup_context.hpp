@@ -15,11 +15,11 @@ struct backup_context {
   std::shared_ptr<file_store> files;
   std::shared_ptr<file_bucket> bucket; ///< Null without --files.
   s3_options s3;
-  std::string key; ///< Empty without --backup-key.
+  shared_keys key; ///< Empty without --backup-key.
 
-  object_place place_of(const std::string& target) const {
-    return {target, s3, key};
-  }
+  /// The place has the keys of this moment. If one has the name `writing`, it comes first, so that
+  /// all nodes write a backup with one key.
+  object_place place_of(const std::string& target, const std::string& writing = {}) const;
 
   /// Tells keys apart, and reveals nothing of them.
   std::string name_of_key() const;
@@ -32,7 +32,8 @@ struct backup_context {
 
   /// Opens a user's file. A leader that was just elected may lack the newest files, so the first
   /// missing one of a job waits until the node has fetched them.
-  part_reader open_file(shard_id shard, const file_ref& file, std::once_flag& fetched, const std::stop_token& stop) const;
+  part_reader open_file(shard_id shard, const file_ref& file, std::once_flag& fetched,
+                        const std::stop_token& stop) const;
 };
 
 } // namespace parley

@@ -16,7 +16,8 @@ namespace parley {
 class backup_share::upload {
 public:
   upload(const backup_context& context, const admin::backup_step& order)
-      : context_(context), id_(order.id), plan_(order.plan), kept_(context.files->keep_all()),
+      : context_(context), id_(order.id), plan_(order.plan),
+        place_(context.place_of(plan_.target, order.key)), kept_(context.files->keep_all()),
         pace_(plan_.rate, stop_.get_token()) {
     part_.results.resize(shard_count);
   }
@@ -45,8 +46,7 @@ public:
     if (!moment_)
       return {ec::retry, "it has no snapshot of this backup"};
     if (!target_) {
-      auto opened =
-        backup_target::open(context_.place_of(plan_.target), stop_.get_token(), target_);
+      auto opened = backup_target::open(place_, stop_.get_token(), target_);
       if (!opened.ok())
         return opened;
       for (running_ = limits::backup_threads; threads_.size() < limits::backup_threads;)
@@ -61,7 +61,10 @@ public:
 private:
   void upload_shards() {
     upload_source from{
-      *moment_, [this](shard_id shard, const file_ref& file) { return context_.open_file(shard, file, fetched_, stop_.get_token()); },
+      *moment_,
+      [this](shard_id shard, const file_ref& file) {
+        return context_.open_file(shard, file, fetched_, stop_.get_token());
+      },
       [this](uint64_t read, uint64_t uploaded) { return count(read, uploaded); },
       plan_.allow_missing_files,
       [](const std::string& why) { log::warn("event=backup-object-replaced text={}", why); }};
@@ -94,6 +97,7 @@ private:
   const backup_context& context_;
   uint64_t id_;
   backup_plan plan_;
+  object_place place_;
   std::shared_ptr<const void> kept_;
   std::stop_source stop_;
   backup_pace pace_;

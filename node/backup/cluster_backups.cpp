@@ -58,8 +58,7 @@ status cluster_backups::begin_job(admin::cluster_backup job, cause why) {
   if (!endpoint_->cluster_backups->begin(job.plan.target))
     return {ec::forbidden, "this node makes or verifies a cluster backup now"};
   endpoint_->cluster_backups->write([&job](auto& x) { x.verifies = job.what == job_verb::verify; });
-  job_ = std::jthread{
-    [this, job, why](const std::stop_token& stop) { run(job, why, stop); }};
+  job_ = std::jthread{[this, job, why](const std::stop_token& stop) { run(job, why, stop); }};
   return {};
 }
 
@@ -105,7 +104,8 @@ void cluster_backups::look_after() {
   auto job = due_backup_job(known, wall_clock());
   auto why = cause::schedule;
   auto chain_waits_since = lead_ ? lead_->wants_backup_since(newest_backup_in(known)) : 0;
-  if ((!job || job->what == job_verb::verify) && is_extra_backup_due(known, chain_waits_since, wall_clock())) {
+  if ((!job || job->what == job_verb::verify)
+      && is_extra_backup_due(known, chain_waits_since, wall_clock())) {
     job = {job_verb::create, known.schedule};
     why = cause::new_chain;
   }
@@ -215,7 +215,7 @@ status cluster_backups::create(const backup_plan& plan, cause why, backup_target
     done = take_with_retries(plan, stop, taken);
   auto& manifest = taken.manifest;
   for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
-    shard_index unused;
+    stored_index unused;
     if (done = target.read({i}, manifest.shards[i].index, unused); done.code == ec::unknown_file)
       done.text += ": is " + plan.target + " the same place on all nodes?";
   }
@@ -249,7 +249,8 @@ void cluster_backups::drop_old(const backup_plan& plan, const standing& by,
                                backup_target& target) const {
   auto is_in_touch = [this] { return dir_.replicas.empty() || dir_.groups[0].leader != 0; };
   auto shipping = shipping_.state_at(plan.target);
-  auto pruned = prune(target, {by, plan.keep, wall_clock(), is_in_touch, shipping ? shipping->beat : UINT64_MAX});
+  auto pruned = prune(
+    target, {by, plan.keep, wall_clock(), is_in_touch, shipping ? shipping->beat : UINT64_MAX});
   if (pruned.ok() || pruned.code == ec::stopping)
     return;
   log::warn("event=backups-not-pruned text={}", pruned.text);

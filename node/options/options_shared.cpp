@@ -6,14 +6,14 @@
 
 namespace parley {
 
-namespace {
-
-shared_setting setting_of(const std::string& name, std::string_view value, bool applies = true) {
+shared_setting setting_of(const std::string& name, std::string_view value, bool applies) {
   return {name, applies ? digest_of(name, hash_token(value)) | 1 : 0};
 }
 
+namespace {
+
 shared_setting number_of(const std::string& name, auto value) {
-  return setting_of(name, std::to_string(static_cast<uint64_t>(value)));
+  return parley::setting_of(name, std::to_string(static_cast<uint64_t>(value)));
 }
 
 } // namespace

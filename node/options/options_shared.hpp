@@ -8,8 +8,10 @@
 
 namespace parley {
 
+shared_setting setting_of(const std::string& name, std::string_view value, bool applies = true);
+
 /// Returns the options that all nodes of a cluster should have alike, for comparing them on links.
-/// The keys are the contents of their files, and empty without their options.
+/// The keys are the first of their files, and empty without their options.
 std::vector<shared_setting> shared_settings_of(const node_options& x, const std::string& files_key,
                                                const std::string& backup_key);
 

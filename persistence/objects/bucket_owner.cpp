@@ -91,6 +91,20 @@ status bucket_owner::admit_upload(const standing& x) {
   return admit(x, unused);
 }
 
+bool bucket_owner::is_admitted() {
+  std::lock_guard lock{mutex_};
+  return verdict_ && verdict_->ok();
+}
+
+status bucket_owner::rekey() {
+  std::string text;
+  auto found = objects_.under_first_key().get(owner_object, text);
+  if (found.code != ec::forbidden)
+    return found;
+  found = objects_.get(owner_object, text);
+  return found.ok() ? objects_.put(owner_object, text) : found;
+}
+
 status bucket_owner::judge(const standing& x, bucket_rights& out) const {
   std::optional<owner> found;
   if (auto done = read(found); !done.ok())

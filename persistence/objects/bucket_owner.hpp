@@ -35,6 +35,13 @@ public:
   /// Repeats the last verdict of admit(), and looks only if there was none.
   status admit_upload(const standing& x);
 
+  /// Returns true if the last verdict of admit() was good.
+  bool is_admitted();
+
+  /// Encrypts OWNER with the first key. Call it only when no file needs another: until then, OWNER
+  /// keeps out a node that lacks the older key.
+  status rekey();
+
   /// Checks, before a restore loads files, that the bucket can take them. A copy reserves the
   /// bucket, and a takeover fences its parent. Other `founders` may have started already.
   status begin_restore(const standing& x, restore_as choice, size_t founders);

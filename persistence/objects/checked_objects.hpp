@@ -1,10 +1,12 @@
 #pragma once
 
+#include "persistence/key_file.hpp"
 #include "persistence/objects/object_store.hpp"
 
 #include <memory>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace parley {
 
@@ -12,7 +14,7 @@ namespace parley {
 struct object_place {
   std::string target;
   s3_options s3;
-  std::string key; ///< Empty: the objects are plain.
+  shared_keys key; ///< Empty: the objects are plain.
 };
 
 /// Objects that cannot change unnoticed. DO NOT CHANGE their form:
@@ -20,10 +22,10 @@ struct object_place {
 ///   plain      "parley1p", the SHA-256 of the content, the content
 ///   encrypted  "parley1s", the content encrypted with AES-256-GCM (disk_cipher.hpp)
 ///
-/// Any thread may use it.
+/// The first key names and encrypts, and each key opens. Any thread may use it.
 class checked_objects {
 public:
-  checked_objects(std::unique_ptr<object_store> store, std::string target, const std::string& key);
+  checked_objects(std::shared_ptr<object_store> store, std::string target, shared_keys keys = {});
 
   static status open(const object_place& at, std::stop_token stop,
                      std::unique_ptr<checked_objects>& out);
@@ -36,6 +38,21 @@ public:
 
   /// Returns the name for a content with this SHA-256. With a key it does not reveal the hash.
   std::string name_for(std::string_view hash) const;
+
+  /// Returns the names that the content has under each key.
+  std::vector<std::string> names_for(std::string_view hash) const;
+
+  /// Returns the same objects with keys that do not change any more.
+  checked_objects under_present_keys() const {
+    return {store_, target_, shared_keys{keys_.get()}};
+  }
+
+  /// Returns the same objects with no other key than the one that is the first now.
+  checked_objects under_first_key() const;
+
+  bool is_encrypted() const {
+    return !keys_.empty();
+  }
 
   /// Lists and removes objects.
   object_store& store() const noexcept {
@@ -50,10 +67,9 @@ public:
   status damaged(const std::string& name) const;
 
 private:
-  std::unique_ptr<object_store> store_;
+  std::shared_ptr<object_store> store_;
   std::string target_;
-  std::string content_key_;
-  std::string name_key_;
+  shared_keys keys_;
 };
 
 std::string sha256_of(std::string_view bytes);

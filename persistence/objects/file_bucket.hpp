@@ -7,13 +7,12 @@
 #include "persistence/store.hpp"
 
 #include <memory>
+#include <shared_mutex>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace parley {
-
-struct listed_copies;
 
 /// Users' files in an object store. DO NOT CHANGE the names:
 ///
@@ -43,6 +42,7 @@ public:
   /// Sets `copy` to the name of the newest whole copy. Returns `unknown_file` if there is none.
   status find(shard_id shard, const file_ref& file, std::string& copy);
 
+  /// Follows a copy that rekey() has replaced.
   status get(const std::string& copy, const file_ref& file, uint64_t part, std::string& out);
 
   /// Says whether a copy that an incarnation put at a time may be removed.
@@ -53,9 +53,14 @@ public:
 
   /// Removes the removable copies that were put before `before`, except the newest whole one of
   /// each file that the rows name. Sets `missing` to the named files of which the bucket has no
-  /// copy.
+  /// copy. A copy that no key opens stays, for the rows may name it under its own key.
   status sweep(shard_id shard, const row_view& rows, time_us before, const may_remove& removable,
                std::vector<file_ref>& missing);
+
+  /// Replaces each copy under an older key by one under the first. Returns `retry` if some are
+  /// left, as they are once `may_go_on` says no. Only the owner of the bucket may call it.
+  status rekey(shard_id shard, const row_view& rows, const standing& by, time_us now,
+               const std::function<bool()>& may_go_on);
 
   status check_fence(const standing& x) const {
     return parley::check_fence(*objects_, x);
@@ -70,11 +75,11 @@ public:
   }
 
 private:
-  status list_copies(const std::string& prefix, listed_copies& out) const;
-  std::string prefix_of(shard_id shard, std::string_view hash) const;
+  class rekeying;
 
   std::unique_ptr<checked_objects> objects_;
   bucket_owner owner_;
+  std::shared_mutex moving_; ///< A file that is erased must not come back under another key.
 };
 
 } // namespace parley

@@ -97,7 +97,8 @@ public:
     for (size_t i = 0; i < shard_count; ++i)
       dir->journals[i] = dir->replicas[i];
     dir->agreed_format = record::format_version;
-    exchange_ = system.spawn(exchange, cluster, dir, std::make_shared<std::atomic<bool>>(true));
+    dir->link_keys = std::make_shared<const std::vector<uint64_t>>(1, cluster);
+    exchange_ = system.spawn(exchange, dir, std::make_shared<std::atomic<bool>>(true));
     guests.push_back(caf::actor_cast<caf::actor>(exchange_));
     for (auto& x : dir->replicas)
       guests.push_back(caf::actor_cast<caf::actor>(x));

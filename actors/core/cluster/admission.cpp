@@ -1,7 +1,10 @@
 #include "actors/core/cluster/admission.hpp"
 
+#include "schema/limits/secrets.hpp"
 #include "schema/peer/cluster_map.hpp"
 #include "schema/text/utc.hpp"
+
+#include <algorithm>
 
 namespace parley::core {
 
@@ -13,6 +16,12 @@ std::string why_removed(node_id x) {
 std::string why_another_disk(node_id x) {
   return "the cluster knows node " + std::to_string(x.value)
          + " with another disk; a node that lost its disk needs a new number";
+}
+
+bool shares_a_key(const peer_frame& x, std::span<const uint64_t> own) {
+  auto is_own = [own](uint64_t key) { return std::ranges::count(own, key) != 0; };
+  auto is_guessing = x.other_keys.size() > 2 * limits::keys_per_file;
+  return is_own(x.cluster) || (!is_guessing && std::ranges::any_of(x.other_keys, is_own));
 }
 
 std::optional<peer_refusal> refusal_of(const peer_frame& x, uint64_t cluster, node_id self,

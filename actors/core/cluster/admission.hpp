@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 
 namespace parley::core {
 
@@ -17,6 +18,9 @@ struct known_sender {
 /// The two reasons for which a node ends.
 std::string why_removed(node_id x);
 std::string why_another_disk(node_id x);
+
+/// Returns true if the frame shows one of this node's cluster keys.
+bool shares_a_key(const peer_frame& x, std::span<const uint64_t> own);
 
 /// Why nothing is taken from who sent `x`; nothing if all is well. `format` is
 /// that of this node's rows.

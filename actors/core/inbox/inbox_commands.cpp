@@ -2,6 +2,7 @@
 
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
+#include "actors/core/inbox/logins/service_tokens.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -96,8 +97,28 @@ void inbox::execute(uint64_t ticket, const reset_password& x) {
   });
 }
 
-void inbox::execute(uint64_t ticket, const change_service_token&) {
-  state_.out->outcomes.push_back({ticket, ec::unsupported});
+void inbox::execute(uint64_t ticket, const change_service_token& x) {
+  auto& account = *state_.account;
+  auto code = account.name == service_name && state_.is_open() ? state_.failure : ec::forbidden;
+  if (code == ec::none && (!x.ends || x.only != 0))
+    code = renew_service_token(account, x.only, state_.now.trusted());
+  else if (code == ec::none && !has_renewed_token(account))
+    code = ec::unchanged;
+  if (code != ec::none)
+    return state_.out->outcomes.push_back({ticket, code});
+  auto valid = valid_token_names(account).size();
+  auto gone = x.ends ? end_earlier_tokens(account, x.only) : std::vector<device_id>{};
+  auto change = x.ends ? devices_.forget(gone) : state_.account_row();
+  auto result = x.ends ? fact{"tokens-ended", valid - valid_token_names(account).size()}
+                       : fact{"token", to_hex(account.renewed_token)};
+  io_.commit(std::move(change), [this, ticket, gone, result] {
+    auto ended = gone;
+    for (auto& online : state_.devices)
+      if (has_token_ended(*state_.account, online.who->token))
+        ended.push_back(online.id);
+    disconnect(ended, ec::revoked);
+    state_.out->outcomes.push_back({ticket, ec::none, {result}});
+  });
 }
 
 void inbox::execute(uint64_t ticket, const disconnect_devices& x) {

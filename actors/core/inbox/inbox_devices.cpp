@@ -1,4 +1,5 @@
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/inbox/logins/service_tokens.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -51,8 +52,10 @@ online_device& inbox::attach(const origin& from, record::device& known, bool tak
   added.id = known.id;
   auto who = state_.origin_after(from);
   who.device = known.id;
-  if (taken_back) // The session has these until it is told of others.
+  if (taken_back) { // The session has these until it is told of others.
     who.denied = from.denied;
+    who.signer = from.signer;
+  }
   who.lasts = from.lasts;
   added.who = std::make_shared<const origin>(std::move(who));
   added.seeded = known.seeded;
@@ -120,7 +123,8 @@ std::string inbox::ticket_key_for(const online_device& x) {
   auto known = state_.known_device(x.id);
   if (known == nullptr || known->derives_ticket_key)
     return {};
-  return state_.signing->bind(ticket_key_of(known->token_hash));
+  return state_.signing->bind(
+    ticket_key_of(token_hash_named(*state_.account, *known, x.who->token)));
 }
 
 void inbox::attached(online_device& x) {
@@ -229,6 +233,10 @@ void inbox::on(const unsure& x) {
 void inbox::on(const pulse& x) {
   if (x.from->quiet)
     return quiet_.check_again(*x.from);
+  if (state_.account && has_token_ended(*state_.account, x.from->token))
+    return drop(x.from->session, ec::revoked);
+  if (state_.signing->has_dropped(x.from->signer)) // Its next login brings a new key for tickets.
+    return drop(x.from->session, ec::retry);
   if (state_.device_of(x.from->session) == nullptr)
     take_back(*x.from);
   else if (sessions_.is_note_due())

@@ -66,7 +66,9 @@ origin inbox_state::origin_after(const origin& from) const {
           .confined = is_confined(),
           .tenant = is_service && account->tenant.empty() ? from.tenant : account->tenant,
           .bound = is_service && !account->tenant.empty(),
-          .denied = denied()};
+          .denied = denied(),
+          .token = from.token,
+          .signer = signing->name_of_signer()};
 }
 
 effect inbox_state::account_row() {

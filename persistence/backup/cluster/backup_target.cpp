@@ -34,13 +34,17 @@ made_backup summary_of(const backup_manifest& x, const std::string& target) {
           x.total(&shard_backup::bytes),
           x.total(&shard_backup::uploaded),
           x.total(&shard_backup::files),
-          x.total(&shard_backup::missing_files),0,0,x.extra};
+          x.total(&shard_backup::missing_files),
+          0,
+          0,
+          x.extra};
 }
 
 status backup_target::open(const object_place& at, std::stop_token stop,
                            std::unique_ptr<backup_target>& out) {
   std::unique_ptr<checked_objects> objects;
-  auto opened = checked_objects::open(at, std::move(stop), objects);
+  auto opened =
+    checked_objects::open({at.target, at.s3, shared_keys{at.key.get()}}, std::move(stop), objects);
   if (opened.ok())
     out = std::make_unique<backup_target>(std::move(objects));
   return opened;
@@ -52,6 +56,11 @@ std::string backup_target::folder_of(shard_id shard) {
 
 std::string backup_target::name_of(const file_ref& file, uint64_t part) const {
   return objects_->name_for(file.hash_bytes()) + "." + std::to_string(part);
+}
+
+std::string backup_target::name_of(const file_ref& file, uint64_t part,
+                                   const stored_index& in) const {
+  return objects_->names_for(file.hash_bytes())[in.key] + "." + std::to_string(part);
 }
 
 std::string backup_target::damage_note(shard_id shard, const file_ref* file) const {
@@ -168,29 +177,32 @@ status backup_target::take_over(const standing& by) {
 
 // -- indexes and pieces -----------------------------------------------------------------------
 
-status backup_target::read_named(shard_id shard, const std::string& name, frame& out) {
+status backup_target::read_named(shard_id shard, const std::string& name, frame& out, size_t& key) {
   std::string bytes;
   if (auto found = objects_->get(folder_of(shard) + name, bytes); !found.ok())
     return found;
   out = frame{bytes};
-  return objects_->name_for(sha256_of(bytes)) == name ? status{}
-                                                      : objects_->damaged(folder_of(shard) + name);
+  auto names = objects_->names_for(sha256_of(bytes));
+  key = static_cast<size_t>(std::ranges::find(names, name) - names.begin());
+  return key < names.size() ? status{} : objects_->damaged(folder_of(shard) + name);
 }
 
-status backup_target::read(shard_id shard, const std::string& name, shard_index& out) {
+status backup_target::read(shard_id shard, const std::string& name, stored_index& out) {
   frame bytes;
-  if (auto found = read_named(shard, name, bytes); !found.ok())
+  size_t key = 0;
+  if (auto found = read_named(shard, name, bytes, key); !found.ok())
     return found;
   auto index = decode_shard_index(bytes.bytes());
   if (!index)
     return objects_->damaged(folder_of(shard) + name);
-  out = *std::move(index);
+  out = {*std::move(index), key};
   return {};
 }
 
 status backup_target::read(shard_id shard, const std::string& name, backup_piece& out) {
   frame bytes;
-  if (auto found = read_named(shard, name, bytes); !found.ok())
+  size_t key = 0;
+  if (auto found = read_named(shard, name, bytes, key); !found.ok())
     return found;
   auto piece = decode_piece(bytes.bytes());
   if (!piece)

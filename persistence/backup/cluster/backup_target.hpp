@@ -18,6 +18,10 @@ struct listed_backup {
   backup_manifest manifest{};
 };
 
+struct stored_index : shard_index {
+  size_t key = 0; ///< This one of the target's keys names the index, and so its files.
+};
+
 /// The place where the backups of one cluster are kept. DO NOT CHANGE the names:
 ///
 ///   backups/TIME             a backup_manifest; TIME is 20261229T060000.123456Z
@@ -31,13 +35,15 @@ struct listed_backup {
 /// The names of manifests sort in the order of their making: after one that a wrong clock has put
 /// into the future, TIME is a microsecond later than that one's.
 ///
-/// Backups share all objects but their manifests. Any thread may use it; all calls block.
+/// Backups with the same key share all objects but their manifests. Any thread may use it; all
+/// calls block.
 class backup_target {
 public:
   explicit backup_target(std::unique_ptr<checked_objects> objects) : objects_(std::move(objects)) {
     // nop
   }
 
+  /// The target keeps the keys of this moment.
   static status open(const object_place& at, std::stop_token stop,
                      std::unique_ptr<backup_target>& out);
 
@@ -63,7 +69,7 @@ public:
   status take_over(const standing& by);
 
   /// Reads an index or a piece, and checks it against its name.
-  status read(shard_id shard, const std::string& name, shard_index& out);
+  status read(shard_id shard, const std::string& name, stored_index& out);
   status read(shard_id shard, const std::string& name, backup_piece& out);
 
   checked_objects& objects() const noexcept {
@@ -71,7 +77,12 @@ public:
   }
 
   static std::string folder_of(shard_id shard);
+
+  /// Returns the name under which a part is written.
   std::string name_of(const file_ref& file, uint64_t part) const;
+
+  /// Returns the name that it has in a backup, whose key may be an older one.
+  std::string name_of(const file_ref& file, uint64_t part, const stored_index& in) const;
 
   /// Returns the name of the note that a file is damaged. Without a file it is the prefix of all.
   std::string damage_note(shard_id shard, const file_ref* file = nullptr) const;
@@ -82,7 +93,7 @@ public:
 private:
   status list(std::string_view folder, std::vector<std::string>& out);
   status read(const std::string& name, backup_manifest& out);
-  status read_named(shard_id shard, const std::string& name, frame& out);
+  status read_named(shard_id shard, const std::string& name, frame& out, size_t& key);
 
   std::unique_ptr<checked_objects> objects_;
 };

@@ -55,7 +55,8 @@ using part_namer = std::function<std::string(uint64_t part)>;
 /// Returns a reader that fails at the last part unless all parts together have the file's hash.
 part_reader checked_parts(checked_objects& in, part_namer name_of, const file_ref& file,
                           const restore_progress& progress) {
-  return [&in, &progress, name_of = std::move(name_of), file, hash = std::make_shared<fast_sha256>()](uint64_t part, std::string& out) {
+  return [&in, &progress, name_of = std::move(name_of), file,
+          hash = std::make_shared<fast_sha256>()](uint64_t part, std::string& out) {
     auto name = name_of(part);
     if (auto read = in.get(name, out); !read.ok())
       return read;
@@ -66,8 +67,11 @@ part_reader checked_parts(checked_objects& in, part_namer name_of, const file_re
   };
 }
 
-part_reader parts_in_changes(const stored_backup& from, const file_ref& file, const file_in_changes& at, const restore_progress& progress) {
-  return checked_parts(from.target.objects(), [&at](uint64_t part) { return at.name + std::to_string(part); }, file, progress);
+part_reader parts_in_changes(const stored_backup& from, const file_ref& file,
+                             const file_in_changes& at, const restore_progress& progress) {
+  return checked_parts(
+    from.target.objects(), [&at](uint64_t part) { return at.name + std::to_string(part); }, file,
+    progress);
 }
 
 /// Loads the rows of the backup, applies the changes, and then loads the files that the rows name.
@@ -77,7 +81,7 @@ struct shard_loader {
   store& rows;
   const file_sink& take_file;
   const restore_progress& progress;
-  std::array<shard_index, shard_count> indexes{};
+  std::array<stored_index, shard_count> indexes{};
   files_in_changes shipped{};
   frame settings{}; ///< The last change of shard 0's settings, even if that shard is not loaded.
 
@@ -96,7 +100,8 @@ struct shard_loader {
 
   status advise(status x) const {
     if (is_damage_in_backup(x))
-      x.text += "; an earlier backup may be whole, so restore a moment before " + in_utc(from.changes.empty() ? from.manifest.time : from.backup_time);
+      x.text += "; an earlier backup may be whole, so restore a moment before "
+                + in_utc(from.changes.empty() ? from.manifest.time : from.backup_time);
     return x;
   }
 
@@ -115,7 +120,8 @@ struct shard_loader {
       for (auto all = std::exchange(change, {}); auto& x : all.rows) {
         if (x.key == of_settings)
           settings = x.value;
-        if (auto shard = static_cast<uint8_t>(x.key.bytes()[0]); shard < shard_count && shards[shard])
+        if (auto shard = static_cast<uint8_t>(x.key.bytes()[0]);
+            shard < shard_count && shards[shard])
           change.put(x.key, std::move(x.value));
       }
     return rows.write(batch);
@@ -137,15 +143,18 @@ struct shard_loader {
   /// A file in neither place was lost, or was erased before it was shipped.
   status load_file(shard_id shard, const file_ref& file) const {
     auto& index = indexes[shard.value];
-    auto name_of = [this, shard, &file](uint64_t part) {
-      return backup_target::folder_of(shard) + from.target.name_of(file, part);
+    auto name_of = [this, shard, &file, &index](uint64_t part) {
+      return backup_target::folder_of(shard) + from.target.name_of(file, part, index);
     };
     if (std::binary_search(index.files.begin(), index.files.end(), file))
-      return advise(take_file(shard, file, checked_parts(from.target.objects(), name_of, file, progress)));
+      return advise(
+        take_file(shard, file, checked_parts(from.target.objects(), name_of, file, progress)));
     auto at = shipped.find(file);
     if (at == shipped.end())
       return {};
-    return from.with_way_around(at->second.shipment, take_file(shard, file, parts_in_changes(from, file, at->second, progress)));
+    return from.with_way_around(
+      at->second.shipment,
+      take_file(shard, file, parts_in_changes(from, file, at->second, progress)));
   }
 };
 
@@ -153,7 +162,7 @@ struct shard_loader {
 
 /// Leaves `out` null if the shard has no settings.
 status read_settings(const stored_backup& from, shard_id shard, webhooks_ptr& out) {
-  shard_index index;
+  stored_index index;
   auto done = from.target.read(shard, from.manifest.shards[shard.value].index, index);
   auto wanted = keys::webhooks(shard);
   for (auto& name : index.pieces) {
@@ -172,7 +181,8 @@ status read_settings(const stored_backup& from, shard_id shard, webhooks_ptr& ou
 }
 
 /// Every founder must write the same bytes, also one that does not load shard 0.
-status new_settings(const stored_backup& from, const frame& shipped, restore_as choice, frame& out) {
+status new_settings(const stored_backup& from, const frame& shipped, restore_as choice,
+                    frame& out) {
   auto known = shipped.empty() ? nullptr : decode_webhooks(shipped.bytes());
   if (auto read = known ? status{} : read_settings(from, {0}, known); !read.ok())
     return read;
@@ -236,7 +246,8 @@ status verify_shard(const stored_backup& x, shard_id shard, const std::filesyste
     rows = std::make_unique<memory_store>();
   auto done = is_small ? status{} : open_rocks_store(scratch, options, rows);
   if (done.ok())
-    done = load_shards({x.target, x.manifest}, shard_set{}.set(shard.value), *rows, take_file, progress);
+    done =
+      load_shards({x.target, x.manifest}, shard_set{}.set(shard.value), *rows, take_file, progress);
   if (!done.ok() || !damage.ok())
     return done.ok() ? damage : done;
   return check_rows(*rows, shard, files, x.manifest.shards[shard.value].missing_files);
@@ -247,7 +258,8 @@ status verify_changes(const stored_backup& x, const restore_progress& progress) 
   auto done = replay_changes(x, [](auto&) { return status{}; }, files, progress);
   for (auto& [file, at] : files)
     if (done.ok())
-      done = x.with_way_around(at.shipment, read_all_parts(file, parts_in_changes(x, file, at, progress)));
+      done = x.with_way_around(at.shipment,
+                               read_all_parts(file, parts_in_changes(x, file, at, progress)));
   if (is_damage_in_backup(done))
     done.text += "; make a new backup";
   return done;
@@ -255,7 +267,8 @@ status verify_changes(const stored_backup& x, const restore_progress& progress) 
 
 } // namespace
 
-status load_shards(const stored_backup& from, shard_set shards, store& rows, const file_sink& take_file, const restore_progress& progress) {
+status load_shards(const stored_backup& from, shard_set shards, store& rows,
+                   const file_sink& take_file, const restore_progress& progress) {
   return shard_loader{from, shards, rows, take_file, progress}.run();
 }
 

@@ -34,7 +34,7 @@ public:
     if (done.ok())
       done = drop_old(current);
     for (auto folder : {shipments::folder, shipments::changes_folder})
-      if (done.ok() && !remaining_.empty())
+      if (done.ok() && !remaining_.empty() && !lacks_key_)
         done = remove_shipped(folder);
     status damage;
     for (uint8_t i = 0; done.ok() && !remaining_.empty() && i < shard_count; ++i)
@@ -56,6 +56,7 @@ private:
       auto is_over = x.name < oldest;
       if (auto removed = is_over ? store_.remove(x.name) : status{}; !removed.ok())
         return removed;
+      lacks_key_ = lacks_key_ || (!is_over && x.state.code == ec::forbidden);
       if (x.state.ok())
         (is_over ? forgotten_ : remaining_).push_back(std::move(x.manifest));
     }
@@ -69,6 +70,7 @@ private:
       auto& manifest = at->manifest;
       auto is_old = newer >= how_.keep;
       if (!at->state.ok()) {
+        lacks_key_ = lacks_key_ || (!is_old && at->state.code == ec::forbidden);
         done = is_old ? store_.remove(at->name) : status{};
         continue;
       }
@@ -99,7 +101,7 @@ private:
                    std::set<std::string>& out) {
     for (auto& manifest : all) {
       auto& index = manifest.shards[shard.value].index;
-      shard_index found;
+      stored_index found;
       if (!out.insert(index).second)
         continue;
       if (auto whole = target_.read(shard, index, found); !whole.ok())
@@ -107,27 +109,28 @@ private:
       out.insert(found.pieces.begin(), found.pieces.end());
       for (auto& file : found.files)
         for (uint64_t part = 0; part < parts_of(file); ++part)
-          out.insert(target_.name_of(file, part));
+          out.insert(target_.name_of(file, part, found));
     }
     return {};
   }
 
   /// An object that no manifest names may belong to a backup that is being made. The original may
   /// be making one beside an undecided restore, so that removes only what forgotten backups named.
+  /// The same holds while a manifest stays that no key opens.
   status remove_objects(shard_id shard) {
     auto folder = backup_target::folder_of(shard);
     std::vector<std::string> stored;
     std::set<std::string> needed;
     std::set<std::string> forgotten;
+    auto is_wary = how_.by.is_undecided() || lacks_key_;
     auto done = store_.list(folder, stored);
     if (done.ok())
       done = add_names(shard, remaining_, needed);
-    if (done.ok() && how_.by.is_undecided())
+    if (done.ok() && is_wary)
       done = add_names(shard, forgotten_, forgotten);
     for (auto& path : stored) {
       auto name = path.substr(folder.size());
-      if (done.ok() && !needed.contains(name)
-          && (!how_.by.is_undecided() || forgotten.contains(name)))
+      if (done.ok() && !needed.contains(name) && (!is_wary || forgotten.contains(name)))
         done = remove(path);
     }
     return done;
@@ -146,7 +149,8 @@ private:
     std::vector<std::string> stored;
     auto done = store_.list(std::string{folder}, stored);
     for (auto& path : stored)
-      if (auto name = shipment_name::parse(path); done.ok() && (name ? !is_needed(*name) : path.ends_with(".partial")))
+      if (auto name = shipment_name::parse(path);
+          done.ok() && (name ? !is_needed(*name) : path.ends_with(".partial")))
         done = remove(path);
     return done;
   }
@@ -161,6 +165,7 @@ private:
   const pruning& how_;
   std::vector<backup_manifest> remaining_;
   std::vector<backup_manifest> forgotten_;
+  bool lacks_key_ = false;
 };
 
 } // namespace

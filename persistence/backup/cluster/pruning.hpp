@@ -22,7 +22,8 @@ struct pruning {
 /// backup from before them does.
 ///
 /// A damaged manifest does not count, and goes when its turn comes. A shard with a damaged index
-/// keeps all its objects; the others are pruned, and the error is returned.
+/// keeps all its objects; the others are pruned, and the error is returned. A manifest with a key
+/// that is not at hand goes in its turn too, and its objects stay until then.
 status prune(backup_target& target, const pruning& how);
 
 } // namespace parley

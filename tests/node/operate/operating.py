@@ -142,9 +142,9 @@ class Chain(threading.Thread):
     nothing after it. Every fifth message has a file.
     """
 
-    def __init__(self, node, name, friends=6):
+    def __init__(self, node, name, friends=6, pause=0):
         super().__init__(daemon=True)
-        self.node, self.user = node, name
+        self.node, self.user, self.pause = node, name, pause
         self.token = node.account(name)
         self.friends = [f"{name}.{i}" for i in range(friends)]
         for friend in self.friends:
@@ -157,7 +157,7 @@ class Chain(threading.Thread):
         return hashlib.shake_128(f"{self.user} {number}".encode()).digest(3000)
 
     def run(self):
-        while not self.over.is_set():
+        while not self.over.wait(self.pause):
             number = len(self.acknowledged)
             to = "@" + self.friends[number % len(self.friends)]
             if number % 5:

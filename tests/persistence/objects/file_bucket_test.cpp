@@ -18,7 +18,7 @@ struct bucket_with_a_file {
   temporary_directory dir;
   memory_store rows;
   file_bucket bucket{
-    std::make_unique<checked_objects>(std::make_unique<directory_store>(dir.path()), "", "")};
+    std::make_unique<checked_objects>(std::make_unique<directory_store>(dir.path()), "")};
   file_ref file{{'f'}, limits::file_part_bytes + 1};
   standing by;
   std::vector<file_ref> missing;

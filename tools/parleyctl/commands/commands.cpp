@@ -349,6 +349,12 @@ void commands::add_renew(CLI::App& app) {
       [this] { out_.question = admin::renew{admin::renewed::certificate}; });
   add(*renew, "key", "Makes new keys for the admin port; the old ones stop working",
       [this] { out_.question = admin::renew{admin::renewed::admin_key}; });
+  auto change = std::make_shared<change_service_token>();
+  add(*renew, "service-token", "Makes a new service.token on all nodes; earlier ones still work",
+      [this, change] { out_.question = admin::give_command{std::string{service_name}, *change}; })
+    ->add_flag("--finish", change->ends, "Ends the earlier tokens instead");
+  add(app, "secrets", "The keys that the node uses, and whether the older ones are still needed",
+      [this] { out_.question = admin::ask_secrets{}; });
 }
 
 // -- the cluster ------------------------------------------------------------------------

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "persistence/data_key.hpp"
+#include "persistence/key_file.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -18,6 +19,10 @@ inline void add_data_key(CLI::App& to, std::string& file) {
 /// Its bytes; none where there is no file.
 inline status read_key(const std::string& file, std::string& out) {
   return file.empty() ? status{} : read_data_key(file, out);
+}
+
+inline status read_key(const std::string& file, shared_keys& out) {
+  return read_private_keys(file, out);
 }
 
 } // namespace parley::ctl

@@ -25,8 +25,9 @@ std::string key_in(const std::string& file) {
 }
 
 object_place place_of(const std::string& name, const std::string& key_file, const s3_options& s3) {
-  return {is_s3(name) ? name : fs::absolute(name).lexically_normal().string(), s3,
-          key_in(key_file)};
+  shared_keys opening;
+  must(read_private_keys(key_file, opening));
+  return {is_s3(name) ? name : fs::absolute(name).lexically_normal().string(), s3, opening};
 }
 
 std::vector<fs::path> entries_of(const fs::path& dir) {

@@ -1,11 +1,14 @@
 #include "actors/core/inbox/logins/logins.hpp"
 
+#include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/engine.hpp"
 #include "schema/limits/logins.hpp"
+
+#include <algorithm>
 
 namespace parley::core {
 
@@ -20,6 +23,13 @@ device_id named_by(user_id user, const wire::login& x) {
 
 bool is_quiet(const waiting_request& x) {
   return std::holds_alternative<wire::quiet_login>(x.what.body);
+}
+
+/// The connection ends with its token, also if the device stays.
+waiting_request with_token(const waiting_request& x, std::string_view hash) {
+  auto from = *x.from;
+  from.token = token_name(hash);
+  return {std::make_shared<const origin>(std::move(from)), x.what};
 }
 
 } // namespace
@@ -107,8 +117,9 @@ void logins::decide(const waiting_request& x, const wire::prove& body) {
   auto hash = make_token();
   if (state_.account)
     for (auto& known : state_.account->devices)
-      if (token_name(known.token_hash) == body.token)
-        hash = known.token_hash;
+      for (auto& valid : token_hashes_of(*state_.account, known))
+        if (token_name(valid) == body.token)
+          hash = valid;
   auto proof = proof_of(hash, body.challenge);
   io_.answer_from_memory(x, wire::proof{proof});
 }
@@ -117,14 +128,15 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
   if (!state_.account || state_.account->name != normalize_name(body.name))
     return io_.refuse(x, ec::wrong_credentials);
   auto wanted = hash_token(body.token);
+  auto is_wanted = [&wanted](const std::string& hash) { return same_secret(hash, wanted); };
   for (auto& known : state_.account->devices)
-    if (same_secret(known.token_hash, wanted)) {
+    if (std::ranges::any_of(token_hashes_of(*state_.account, known), is_wanted)) {
       if (devices_.has_expired(known))
         return io_.refuse(
           x, {ec::token_expired, "this device was away for too long; log in with the password"});
       if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
         return io_.refuse(x, wrong);
-      return come_back(x, known);
+      return come_back(state_.account->name == service_name ? with_token(x, wanted) : x, known);
     }
   if (auto claim =
         read_short_token(*state_.signing, *state_.account, body.token, state_.now.trusted()))

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/quiet_logins.hpp"
 
+#include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "schema/codec.hpp"
@@ -28,6 +29,8 @@ void quiet_logins::answer(const waiting_request& x, origin who, std::string toke
   who.user = own.user;
   who.role = own.role;
   who.name = own.name;
+  who.token = own.token;
+  who.signer = ticket_key.empty() ? 0 : own.signer;
   who.quiet = true;
   who.confined = !acts && own.confined;
   who.tenant = own.tenant;
@@ -53,8 +56,9 @@ void quiet_logins::let_in(const waiting_request& x, record::device& known, std::
     known.last_used = state_.now.trusted();
     io_.write_droppable(state_.account_row());
   }
-  answer(x, {.device = known.id}, std::move(token),
-         state_.signing->bind(ticket_key_of(known.token_hash)));
+  answer(
+    x, {.device = known.id}, std::move(token),
+    state_.signing->bind(ticket_key_of(token_hash_named(*state_.account, known, x.from->token))));
 }
 
 void quiet_logins::let_in_briefly(const waiting_request& x, device_id device) {
@@ -92,6 +96,9 @@ bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view toke
 }
 
 void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& body) {
+  for (auto& online : state_.devices) // A busy connection sends no pulse that would end it.
+    if (state_.signing->has_dropped(online.who->signer))
+      state_.out->parcel_for(online.who->session).close = ec::retry;
   auto is_made_with = [&body](const std::string& key) {
     return same_secret(body.proof,
                        ticket_proof(key, body.file.conversation, body.file.seq, body.until));
@@ -100,9 +107,12 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
     return !unbound.empty() && state_.signing->accepts(unbound, state_.now.trusted(), is_made_with);
   };
   auto known = state_.known_device(body.device);
-  auto own = known != nullptr ? ticket_key_of(known->token_hash) : "";
+  auto is_of_token = [&](const std::string& hash) {
+    auto own = ticket_key_of(hash);
+    return holds_for(own) || (known->derives_ticket_key && is_made_with(own));
+  };
   auto is_of_device =
-    known != nullptr && (holds_for(own) || (known->derives_ticket_key && is_made_with(own)));
+    known != nullptr && std::ranges::any_of(token_hashes_of(*state_.account, *known), is_of_token);
   if (!is_of_device
       && !(state_.account && holds_for(short_ticket_key(*state_.account, body.device))))
     return io_.refuse(x, ec::wrong_credentials);
@@ -152,8 +162,10 @@ void quiet_logins::check_again(const origin& who) {
 
 /// Short tokens and temporary devices end by their time.
 ec quiet_logins::why_ended(const origin& who) {
-  if (!state_.is_open())
+  if (!state_.is_open() || has_token_ended(*state_.account, who.token))
     return ec::revoked;
+  if (state_.signing->has_dropped(who.signer))
+    return ec::retry;
   if (state_.tenant_policy.why_closed() != ec::none)
     return ec::locked;
   if (auto& account = *state_.account; account.role == record::role::service && !who.key.empty())

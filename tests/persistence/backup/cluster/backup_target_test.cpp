@@ -47,7 +47,7 @@ struct shard_with_backups {
 
   /// Returns nothing unless the index and all of its pieces can be read.
   std::vector<std::string> pieces_of(const shard_backup& x) const {
-    shard_index index;
+    stored_index index;
     backup_piece piece;
     auto is_there = [&](auto& name) { return target->read({0}, name, piece).ok(); };
     auto is_whole =
@@ -197,6 +197,27 @@ BOOST_FIXTURE_TEST_CASE(a_successor_spares_the_originals_backups_for_a_day, shar
   BOOST_TEST(times() == (std::vector{day, 2 * day, 3 * day + 1}));
   BOOST_TEST(prune(4 * day).ok());
   BOOST_TEST(times() == std::vector{3 * day + 1});
+}
+
+BOOST_FIXTURE_TEST_CASE(a_kept_backup_stays_whole_while_its_key_is_away, shard_with_backups) {
+  auto use = [this](key_list keys) {
+    BOOST_REQUIRE(
+      backup_target::open({dir.path().string(), {}, shared_keys{std::move(keys)}}, {}, target)
+        .ok());
+  };
+  const std::string older(32, 'o');
+  const std::string newer(32, 'n');
+  add(1);
+  use({older});
+  auto first = back_up(day);
+  use({newer});
+  back_up(2 * day);
+  BOOST_TEST(parley::prune(*target, {by, 2, 4 * day, [] { return true; }}).ok());
+  use({newer, older});
+  BOOST_TEST(!pieces_of(first).empty());
+  BOOST_TEST(prune(4 * day).ok());
+  BOOST_TEST(prune(6 * day).ok());
+  BOOST_TEST(pieces_of(first).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()
