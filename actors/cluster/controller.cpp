@@ -67,6 +67,8 @@ void controller_state::hear(const peer_message& x) {
     return take(x);
   core::controller_actions out;
   core_->hear(x.from, x.what, now(), out);
+  if (x.what.kind == node_message_kind::leading && x.what.group != map_group)
+    show_voters({x.what.group.value});
   carry_out(std::move(out));
 }
 
@@ -199,6 +201,14 @@ void controller_state::watch_files() {
   } else if (has_news && !board.found().report.gaps.empty()) {
     board.ask_for_recount(); // Another try may end differently now.
   }
+}
+
+void controller_state::show_voters(shard_id of) {
+  std::vector<node_id> voters;
+  for (auto& x : core_->groups()[of.value].what.servers)
+    if (x.role == raft::server_role::voter)
+      voters.push_back(x.id);
+  dir_->file_board.set_voters(of, std::move(voters));
 }
 
 file_report controller_state::own_files() const {
@@ -399,6 +409,7 @@ void controller_state::report(const admin_query_actor& to, status done) {
   x.draining.assign(draining_.begin(), draining_.end());
   x.groups.assign(core_->groups().begin(), core_->groups().end());
   x.files = files_.reports();
+  x.round_trips = dir_->peers.round_trips();
   caf::anon_send(to, std::move(x));
 }
 

@@ -65,6 +65,7 @@ private:
   void part_from(node_id x);
   void send_map(node_id to);
   void watch_files();
+  void show_voters(shard_id of);
   file_report own_files() const;
   void tell_own_info();
   void hear_info(const peer_message& x);

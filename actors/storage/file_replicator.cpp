@@ -48,6 +48,7 @@ void file_replicator_state::start(std::shared_ptr<file_store> files,
            : around.gone.contains(x) ? core::source_state::gone
                                      : core::source_state::away;
   };
+  places.voters = [this](shard_id x) { return dir_->file_board.voters(x); };
   places.moving = [this] { return dir_->file_board.around().moving; };
   places.recount = [this] { return dir_->file_board.recount(); };
   places.refuses_uploads = [this] { return dir_->troubles.refuses_uploads(); };

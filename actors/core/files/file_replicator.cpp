@@ -180,11 +180,17 @@ void file_replicator::go_on(const upload_key& key, upload& x) {
     want_copies(key, x);
 }
 
+/// While a replica moves, its old and its new node both hold the shard, often in one zone. So a
+/// file needs a majority of the voters, as a message does.
 bool file_replicator::has_enough(const upload& x, shard_id shard) const {
   auto count = std::count_if(x.holders.begin(), x.holders.end(),
                              [shard](const auto& y) { return y.first == shard; });
   auto here = places_.holds(shard) ? 1u : 0u;
-  return static_cast<size_t>(count) + here >= places_.copies(shard);
+  auto voters = places_.voters(shard);
+  auto votes = std::ranges::count_if(
+    voters, [&](node_id y) { return y == places_.self || x.holders.contains({shard, y}); });
+  return static_cast<size_t>(count) + here >= places_.copies(shard)
+         && (voters.empty() || votes > std::ssize(voters) / 2);
 }
 
 void file_replicator::check(const upload_key& key, upload& x) {
@@ -255,7 +261,10 @@ void file_replicator::look_after_uploads() {
         x.from = {}; // Whoever has more says so again.
       else
         ask_another(key, x);
-    } else if (!x.unnamed && (std::exchange(x.grown, false) || (waits && x.whole))) {
+    } else if (waits && x.whole && !has_bucket()) {
+      x.grown = false;
+      go_on(key, x); // The voters may have changed.
+    } else if (!x.unnamed && std::exchange(x.grown, false)) {
       want_copies(key, x);
     }
     auto idle = !x.check && !x.downloads && x.askers.empty()

@@ -49,6 +49,11 @@ struct file_places {
 
   /// Returns true while an upload would be lost, because of this node's settings.
   std::function<bool()> refuses_uploads = [] { return false; };
+
+  /// The shard's voters, if they are known.
+  std::function<std::vector<node_id>(shard_id)> voters = [](shard_id) {
+    return std::vector<node_id>{};
+  };
 };
 
 /// What follows from steps. The host carries it out.

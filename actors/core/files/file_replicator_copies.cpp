@@ -176,12 +176,17 @@ void file_replicator::on_absent(node_id from, const file_message& x) {
     ask_another(at->first, at->second);
 }
 
-/// Begins with the one that leads: it is most likely to have it.
+/// Begins with the one that leads, and then the other voters. Unreachable nodes come last, because
+/// each of them costs a timeout.
 std::vector<node_id> file_replicator::who_may_have(shard_id home) const {
   auto nodes = places_.others();
-  auto leader = std::find(nodes.begin(), nodes.end(), places_.leader(home));
-  if (leader != nodes.end())
-    std::rotate(nodes.begin(), leader, leader + 1);
+  auto voters = places_.voters(home);
+  auto leader = places_.leader(home);
+  std::ranges::stable_partition(nodes,
+                                [&](node_id x) { return std::ranges::count(voters, x) != 0; });
+  std::ranges::stable_partition(nodes, [&](node_id x) { return x == leader; });
+  std::ranges::stable_partition(
+    nodes, [this](node_id x) { return places_.state_of(x) == source_state::up; });
   std::reverse(nodes.begin(), nodes.end()); // They are taken from the end.
   return nodes;
 }

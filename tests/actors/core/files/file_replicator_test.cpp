@@ -56,6 +56,7 @@ struct cluster {
   bool has_rows = true;
   std::map<node_id, core::source_state> states; ///< Of nodes that are known to be down.
   shard_set moving;
+  std::vector<node_id> voters;
   uint64_t recount = 0;
   std::vector<core::missing_file> lost;
   file_rules rules;
@@ -95,6 +96,7 @@ struct cluster {
                                return others;
                              }};
     places.state_of = [this](node_id other) { return states[other]; };
+    places.voters = [this](shard_id) { return voters; };
     places.moving = [this] { return moving; };
     places.recount = [this] { return recount; };
     x.file_replicator =
@@ -254,6 +256,27 @@ BOOST_AUTO_TEST_CASE(a_piece_is_answered_with_what_has_come) {
   BOOST_TEST(answer_to<wire::file_state>(put(text, 0, piece)).held == piece);         // Again.
   BOOST_TEST(answer_to<wire::file_state>(put(text, 2 * piece, piece)).held == piece); // Too early.
   BOOST_TEST(answer_to<wire::file_state>(put(text, 100, piece)).held == piece + 100);
+}
+
+BOOST_AUTO_TEST_CASE(a_file_needs_a_majority_of_the_voters_while_a_replica_moves) {
+  stop(3);
+  voters = {{1}, {2}, {3}, {4}};
+  put_all(text_of(piece));
+  tick();
+  voters = {{1}, {3}, {4}};
+  tick();
+  BOOST_TEST(held_mails() == 0u);
+  voters = {{1}, {2}, {3}};
+  tick();
+  BOOST_TEST(held_mails() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_download_does_not_wait_for_an_unreachable_node) {
+  auto text = text_of(2 * piece);
+  auto file = plant(2, text);
+  stop(1);
+  states[{1}] = core::source_state::away;
+  BOOST_TEST(read(file, 3) == text);
 }
 
 BOOST_AUTO_TEST_CASE(the_inbox_is_told_only_when_two_of_three_have_the_file) {
