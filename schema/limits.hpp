@@ -34,3 +34,4 @@
 #include "schema/limits/secrets.hpp"
 #include "schema/limits/shipping.hpp"
 #include "schema/limits/webhooks.hpp"
+#include "schema/limits/zones.hpp"

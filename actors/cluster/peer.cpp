@@ -8,6 +8,7 @@
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
 #include "schema/limits/cluster.hpp"
+#include "schema/limits/zones.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
@@ -41,7 +42,14 @@ void peer_state::lost(const caf::down_msg& x) {
   exchange_ = nullptr;
   link_->disconnected();
   report();
-  self->send(connector_, peer_actor{self});
+  if (dir_->self < other_)
+    return self->send(connector_, peer_actor{self});
+  // If two nodes dial within one round trip, CAF closes both connections as redundant. Without a
+  // pause on one side, they would do so again and again.
+  auto round_trip = link_->round_trip();
+  if (round_trip.count() == 0 || round_trip > limits::longest_round_trip)
+    round_trip = limits::longest_round_trip;
+  self->delayed_send(connector_, limits::round_trips_before_redial * round_trip, peer_actor{self});
 }
 
 void peer_state::report() {
@@ -76,6 +84,7 @@ void peer_state::refused(const peer_refusal& x) {
 void peer_state::tick_now() {
   if (!std::exchange(began_, true))
     self->send(connector_, peer_actor{self});
+  dir_->peers.set_round_trip(other_, link_->round_trip());
   flush(true);
 }
 

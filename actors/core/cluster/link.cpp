@@ -142,6 +142,7 @@ facts link::describe(time now) const {
   return {{"connected", connected_},
           {"open", open(now)},
           {"link", link_},
+          {"round-trip", round_trip()},
           {"frames-sent", number_},
           {"on-its-way", fact::bytes{sent_ - confirmed_}},
           {"window", fact::bytes{limits::peer_window_bytes}},
@@ -181,13 +182,13 @@ std::vector<frame> link::take(time now, bool confirm) {
     mails_.clear();
     // Or two that fell silent together would wait for each other for ever.
     if (connected_ && number_ != 0 && (taken_ != taken_told_ || overdue))
-      pack(result);
+      pack(result, now);
   } else {
     if (lost_)
       begin(now);
     auto confirms = taken_ - taken_told_ >= confirm_bytes || (confirm && taken_ != taken_told_);
     if (!messages_.empty() || !mails_.empty() || confirms || overdue || number_ == 0)
-      pack(result);
+      pack(result, now);
   }
   messages_.clear();
   mails_.clear();
@@ -197,7 +198,7 @@ std::vector<frame> link::take(time now, bool confirm) {
   return result;
 }
 
-void link::pack(std::vector<frame>& out) {
+void link::pack(std::vector<frame>& out, time now) {
   auto message = messages_.begin();
   auto mail = mails_.begin();
   do {
@@ -208,6 +209,7 @@ void link::pack(std::vector<frame>& out) {
     next.beat = beat_;
     next.founded_with = self_.founded_with;
     next.incarnation = self_.incarnation;
+    meter_.stamp(next, now);
     size_t bytes = 0;
     while (message != messages_.end() && bytes < limits::peer_frame_bytes) {
       bytes += message->bytes.size_bytes();
@@ -259,6 +261,7 @@ link::arrival link::hear(peer_frame&& x, time now) {
   heard_number_ = x.number;
   taken_ += payload_of(x);
   take_confirmation(x, now);
+  meter_.take(x, now);
   result.messages = std::move(x.messages);
   if (!x.mails.empty()) {
     if (auto mails = decode_mails(x.mails.bytes()))

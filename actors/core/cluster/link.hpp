@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/cluster/round_trip_meter.hpp"
 #include "actors/core/mail/mail_codec.hpp"
 #include "schema/peer/peer_frame.hpp"
 
@@ -77,6 +78,11 @@ public:
   /// Whether what is said now would go out.
   bool open(time now) const;
 
+  /// Returns 0 until it is measured.
+  time round_trip() const {
+    return meter_.round_trip();
+  }
+
   /// For an operator.
   facts describe(time now) const;
 
@@ -98,7 +104,7 @@ private:
   void begin(time now);
   void abandon();
   void take_confirmation(const peer_frame& x, time now);
-  void pack(std::vector<frame>& out);
+  void pack(std::vector<frame>& out, time now);
 
   node_self self_;
   std::vector<uint64_t> other_keys_;
@@ -106,6 +112,7 @@ private:
   bool connected_ = false;
   bool lost_ = false;
   bool renewed_ = false;
+  round_trip_meter meter_;
 
   // What goes out.
   link_number link_;
