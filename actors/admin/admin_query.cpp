@@ -32,12 +32,15 @@ void add_file_report(node_id node, const file_report& report, admin::cluster_sta
 
 admin::cluster_status status_of(const cluster_report& x, node_id asked) {
   admin::cluster_status result{asked, x.map->epoch, x.map->replicas, {}, {}};
+  result.preferred_zone = x.map->preferred_zone;
   for (auto& node : x.map->nodes) {
     auto is_in = [&node](const std::vector<node_id>& y) {
       return std::find(y.begin(), y.end(), node.id) != y.end();
     };
     result.nodes.push_back({node.id, node.at.host + ":" + std::to_string(node.at.port), node.zone,
                             node.leaving, node.id == asked || is_in(x.linked), is_in(x.draining)});
+    if (auto at = x.round_trips.find(node.id); at != x.round_trips.end() && is_in(x.linked))
+      result.nodes.back().round_trip_us = static_cast<uint32_t>(at->second.count());
   }
   for (size_t i = 0; i < x.groups.size(); ++i) {
     auto& [leader, what] = x.groups[i];

@@ -53,7 +53,7 @@ void replica_state::add(load& x) {
   auto reader = caf::actor_cast<reader_actor>(self->current_sender());
   if (!reader)
     return;
-  core_->add(++tickets_);
+  core_->add(++tickets_, x.unconfirmed);
   loads_.emplace(tickets_, waiting_load{std::move(reader), {}, std::move(x)});
   flush_soon();
 }
@@ -82,6 +82,7 @@ void replica_state::flush() {
 void replica_state::tick_now() {
   core::replica_actions out;
   core_->purge_before(dir_->groups[id_.value].purged_before);
+  core_->set_round_trip(dir_->peers.longest_round_trip());
   core_->tick(now(), out);
   carry_out(std::move(out));
 }

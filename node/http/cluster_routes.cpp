@@ -50,8 +50,10 @@ cluster_change read_cluster_change(const route_input& x) {
     return replace_node{node("node"), read_joining_node(x, "by")};
   if (word == "rebalance")
     return rebalance{};
+  if (word == "prefer")
+    return prefer_zone{x.text("zone")};
   if (word != "move")
-    throw wire::bad_json{"a cluster is changed by join, leave, replace, move or rebalance"};
+    throw wire::bad_json{"a cluster is changed by join, leave, replace, move, rebalance or prefer"};
   auto shard = x.in.need<uint64_t>("shard");
   if (shard >= group_count)
     throw wire::bad_json{"'shard' must be 0 to 64"};
@@ -65,7 +67,7 @@ backup_plan read_backup_plan(const route_input& x) {
           .keep = x.in.get<uint32_t>("keep"),
           .rate = x.in.get<uint64_t>("rate", limits::backup_rate),
           .allow_missing_files = x.in.get<bool>("allow_missing_files"),
-.continuous = x.in.get<bool>("continuous")};
+          .continuous = x.in.get<bool>("continuous")};
 }
 
 admin::request_body change_settings(change_operations x) {

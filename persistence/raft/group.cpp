@@ -55,6 +55,11 @@ void group::tick(moment now) {
   log_.cut(needed_by_followers());
 }
 
+void group::set_election_timeout(moment x) {
+  if (std::exchange(options_.election, x) != x) // libraft draws its random part anew each time.
+    library_.renew_timeout();
+}
+
 /// The connection to the leader breaks at once when its process ends: its silence need not be
 /// waited for. Replicas that still hear the leader refuse the pre-vote (thesis 9.6).
 void group::connected(node_id node, bool yes) {

@@ -36,6 +36,9 @@ public:
   /// Every limits::raft_tick: elections and heartbeats are as late as that.
   void tick(moment now);
 
+  /// Replaces that of the options.
+  void set_election_timeout(moment x);
+
   /// A letter of another replica; what does not decode, or is not for this
   /// one, is ignored.
   void receive(const frame& bytes, moment now);
@@ -124,6 +127,11 @@ public:
   /// What `x` has acknowledged to this leader; 0 on other replicas.
   index_t matched(node_id x) const {
     return library_.matched(x);
+  }
+
+  /// Returns true if this leader feeds `x`, and `x` has not been silent for long.
+  bool keeps_log_for(node_id x) const {
+    return leading_ && leading_->feeds.contains(x) && leading_->feeds.at(x).needs(now_);
   }
 
   size_t proposals_in_flight() const {

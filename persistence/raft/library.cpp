@@ -42,7 +42,7 @@ library::library(const group_options& options, const moment& now, outlet& out)
     throw std::bad_alloc{};
   raft_->tracer = nullptr; // The default one formats every step, in a buffer that threads share.
   raft_seed(raft_.get(), static_cast<unsigned>(options.seed));
-  raft_set_election_timeout(raft_.get(), static_cast<unsigned>(options.election.count()));
+  renew_timeout();
   raft_set_pre_vote(raft_.get(), true);
 }
 
@@ -115,6 +115,10 @@ void library::tick() {
 void library::time_out() {
   raft_set_election_timeout(raft_.get(), 1);
   tick();
+  renew_timeout();
+}
+
+void library::renew_timeout() {
   raft_set_election_timeout(raft_.get(), static_cast<unsigned>(options_.election.count()));
 }
 

@@ -35,6 +35,9 @@ public:
   /// As if the election timeout had passed.
   void time_out();
 
+  /// Takes the election timeout from the options again.
+  void renew_timeout();
+
   /// Only a leader calls these.
   void submit(const log_entry& x);
   void catch_up(node_id x);

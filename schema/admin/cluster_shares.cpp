@@ -1,6 +1,7 @@
 #include "schema/admin/cluster_shares.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace parley::admin {
 
@@ -40,6 +41,23 @@ size_t to_come(const cluster_status& x) {
 size_t led_by_nobody(const cluster_status& x) {
   return static_cast<size_t>(
     std::count_if(x.groups.begin(), x.groups.end(), [](auto& y) { return !y.leader; }));
+}
+
+std::map<std::string, size_t> exposed_groups(const cluster_status& x) {
+  std::map<std::string, std::set<node_id>> zones;
+  for (auto& node : x.nodes)
+    if (!node.zone.empty())
+      zones[node.zone].insert(node.id);
+  std::map<std::string, size_t> result;
+  for (auto& [zone, nodes] : zones)
+    for (auto& group : x.groups) {
+      size_t there = 0;
+      for (auto node : group.wanted)
+        there += nodes.contains(node);
+      if (there > group.wanted.size() / 2 && nodes.size() < x.nodes.size())
+        ++result[zone];
+    }
+  return result;
 }
 
 std::pair<uint64_t, uint64_t> awake_in(const node_status& x) {

@@ -60,6 +60,7 @@ nlohmann::json json_of(const admin::cluster_status& x) {
                      {"address", node.address},
                      {"zone", node.zone},
                      {"linked", node.linked},
+                     {"round_trip_us", node.round_trip_us},
                      {"leaving", node.leaving},
                      {"draining", node.draining},
                      {"leads", leads},
@@ -81,10 +82,15 @@ nlohmann::json json_of(const admin::cluster_status& x) {
                       {"others", ids(group.others)},
                       {"files", files}});
   }
-  return {{"asked", x.asked.value}, {"epoch", x.epoch},
-          {"replicas", x.replicas}, {"nobody", led_by_nobody(x)},
-          {"moving", to_come(x)},   {"nodes", nodes},
-          {"groups", groups}};
+  return {{"asked", x.asked.value},
+          {"epoch", x.epoch},
+          {"replicas", x.replicas},
+          {"nobody", led_by_nobody(x)},
+          {"moving", to_come(x)},
+          {"nodes", nodes},
+          {"groups", groups},
+          {"preferred_zone", x.preferred_zone},
+          {"exposed", exposed_groups(x)}};
 }
 
 nlohmann::json json_of(const admin::draining& x) {

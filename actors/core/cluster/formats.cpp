@@ -37,6 +37,8 @@ status check_format(const cluster_map& map, const cluster_change& x, uint16_t ag
   if (old != nullptr && old->at == replacement->by.at
       && agreed < record::format_with_changes_from_anywhere)
     return {ec::forbidden, "a new node needs a new address until all nodes are upgraded"};
+  if (std::holds_alternative<prefer_zone>(x) && agreed < record::format_with_preferred_zone)
+    return {ec::forbidden, "a zone can be preferred once all nodes are up and upgraded"};
   return {};
 }
 

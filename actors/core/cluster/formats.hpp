@@ -36,7 +36,8 @@ struct formats {
 formats compare_formats(uint16_t own, const std::vector<peer_format>& others);
 
 /// Refuses a change that needs a later format than the agreed one. Frames of earlier builds do not
-/// name their receiver, so no two nodes may have one address.
+/// name their receiver, so no two nodes may have one address, and their maps have no preferred
+/// zone.
 status check_format(const cluster_map& map, const cluster_change& x, uint16_t agreed);
 
 } // namespace parley::core

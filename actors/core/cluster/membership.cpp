@@ -35,7 +35,7 @@ bool is_grown(const cluster_map& map) {
 
 void place_all(cluster_map& map) {
   for (size_t group = 0; group < group_count; ++group)
-    map.groups[group] = place(group, map.nodes, replicas_of(map));
+    map.groups[group] = place(group, map.nodes, replicas_of(map), {}, {map.preferred_zone});
 }
 
 /// A node that comes takes over where it scores high enough, or fills up.
@@ -44,20 +44,37 @@ void take_share(cluster_map& map, node_id who) {
   for (size_t group = 0; group < group_count; ++group) {
     auto& nodes = map.groups[group];
     if (nodes.size() < replicas) {
-      nodes = place(group, map.nodes, replicas, std::move(nodes));
+      nodes = place(group, map.nodes, replicas, std::move(nodes), {map.preferred_zone});
       continue;
     }
     std::vector<cluster_node> rivals;
     for (auto& x : map.nodes)
       if (x.id == who || map.wants({static_cast<uint8_t>(group)}, x.id))
         rivals.push_back(x);
-    auto best = place(group, rivals, replicas);
+    auto best = place(group, rivals, replicas, {}, {map.preferred_zone});
     if (std::find(best.begin(), best.end(), who) != best.end())
       nodes = std::move(best);
   }
 }
 
-/// What a node has goes to the others; if `heir` is given, where it can to it.
+/// With more zones than replicas, some groups have none in the preferred zone.
+void move_into_preferred_zone(cluster_map& map) {
+  for (uint8_t group = 0; group < group_count; ++group) {
+    std::vector<cluster_node> rivals;
+    auto is_there = false;
+    for (auto& x : map.nodes) {
+      auto holds = map.wants({group}, x.id);
+      auto is_preferred = is_in_zone(x, map.preferred_zone);
+      is_there = is_there || (holds && is_preferred);
+      if (holds || is_preferred)
+        rivals.push_back(x);
+    }
+    if (!is_there)
+      map.groups[group] = place(group, rivals, replicas_of(map), {}, {map.preferred_zone});
+  }
+}
+
+/// A node's replicas go to the others: to `heir`, if there is one, wherever the zones allow it.
 void hand_over(cluster_map& map, node_id who, node_id heir = {}) {
   for (size_t group = 0; group < group_count; ++group) {
     auto& nodes = map.groups[group];
@@ -65,9 +82,7 @@ void hand_over(cluster_map& map, node_id who, node_id heir = {}) {
     if (at == nodes.end())
       continue;
     nodes.erase(at);
-    if (heir && std::find(nodes.begin(), nodes.end(), heir) == nodes.end())
-      nodes.push_back(heir);
-    nodes = place(group, map.nodes, replicas_of(map), std::move(nodes));
+    nodes = place(group, map.nodes, replicas_of(map), std::move(nodes), {map.preferred_zone, heir});
   }
 }
 
@@ -180,7 +195,13 @@ struct applier {
   }
 
   status operator()(const prefer_zone& x) {
+    auto stays_there = [&x](const cluster_node& y) { return !y.leaving && y.zone == x.zone; };
+    if (!x.zone.empty() && std::ranges::none_of(map.nodes, stays_there))
+      return refused("no node that stays is in the zone '" + x.zone
+                     + "'; cluster status shows the zones");
     map.preferred_zone = x.zone;
+    if (!x.zone.empty() && is_grown(map))
+      move_into_preferred_zone(map);
     return {};
   }
 

@@ -1,6 +1,7 @@
 #include "actors/core/cluster/placement.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <unordered_map>
 #include <utility>
 
@@ -21,25 +22,31 @@ uint64_t score(uint64_t group, node_id node) {
 
 struct candidate {
   const cluster_node* node;
-  bool shares_zone; ///< With one that was chosen.
   uint64_t score;
+  bool in_favoured_zone;
+  int chosen_in_zone = 0;
+
+  auto rank() const {
+    return std::tuple{-chosen_in_zone, in_favoured_zone && chosen_in_zone == 0, score};
+  }
 
   bool operator<(const candidate& x) const {
-    return shares_zone != x.shares_zone ? shares_zone : score < x.score;
+    return rank() < x.rank();
   }
 };
 
 } // namespace
 
 std::vector<node_id> place(uint64_t group, const std::vector<cluster_node>& nodes, size_t replicas,
-                           std::vector<node_id> keep) {
+                           std::vector<node_id> keep, favourites favoured) {
   std::vector<candidate> candidates;
   for (auto& x : nodes)
     if (!x.leaving && std::find(keep.begin(), keep.end(), x.id) == keep.end())
-      candidates.push_back({&x, false, score(group, x.id)});
+      candidates.push_back({&x, x.id == favoured.node ? UINT64_MAX : score(group, x.id),
+                            is_in_zone(x, favoured.zone)});
   auto occupy = [&](const std::string& zone) {
     for (auto& x : candidates)
-      x.shares_zone |= !zone.empty() && x.node->zone == zone;
+      x.chosen_in_zone += is_in_zone(*x.node, zone);
   };
   for (auto& x : nodes)
     if (std::find(keep.begin(), keep.end(), x.id) != keep.end())
@@ -59,12 +66,18 @@ void share_leaders(cluster_map& map) {
   std::unordered_map<node_id, size_t> leads;
   for (auto& x : map.nodes)
     leads.emplace(x.id, x.leaving ? group_count : 0);
-  for (auto& nodes : map.groups)
+  auto is_preferred = [&map](node_id x) {
+    auto node = map.find(x);
+    return node != nullptr && is_in_zone(*node, map.preferred_zone);
+  };
+  for (auto& nodes : map.groups) {
+    std::stable_partition(nodes.begin(), nodes.end(), is_preferred);
     ++leads[nodes.front()];
+  }
   for (auto again = true; std::exchange(again, false);)
     for (auto& nodes : map.groups) {
-      auto least = std::min_element(nodes.begin(), nodes.end(),
-                                    [&](node_id x, node_id y) { return leads[x] < leads[y]; });
+      auto least = std::ranges::min_element(
+        nodes, {}, [&](node_id x) { return std::pair{!is_preferred(x), leads[x]}; });
       if (leads[*least] + 1 >= leads[nodes.front()])
         continue;
       --leads[nodes.front()];

@@ -3,6 +3,7 @@
 #include "persistence/raft/rows.hpp"
 #include "schema/limits/engine.hpp"
 #include "schema/limits/raft.hpp"
+#include "schema/limits/zones.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 
@@ -107,8 +108,11 @@ void replica::refuse_from_now_on(writer_id x) {
   batch_for(0).fences.push_back(x);
 }
 
-void replica::add(load_ticket x) {
-  loads_.push_back(x);
+void replica::add(load_ticket x, bool unconfirmed) {
+  if (unconfirmed && group_ && role_.kind == raft::role_kind::leader)
+    readable_.emplace_back(appends_, std::vector{x});
+  else
+    loads_.push_back(x);
 }
 
 void replica::flush(raft::moment now, replica_actions& out) {
@@ -181,6 +185,7 @@ void replica::tick(raft::moment now, replica_actions& out) {
     open_group();
   if (!group_)
     return;
+  group_->set_election_timeout(election_timeout());
   group_->tick(now_);
   steer();
   announce();
@@ -188,6 +193,18 @@ void replica::tick(raft::moment now, replica_actions& out) {
   carry_out();
   if (!copy_)
     turn_.reset(); // The offer needed no copy.
+}
+
+/// Counts whole ticks, so that a round trip that wavers seldom changes the timeout.
+void replica::set_round_trip(std::chrono::microseconds x) {
+  constexpr auto longest = limits::round_trips_per_timeout * limits::longest_round_trip;
+  static_assert(longest <= limits::peer_silence && longest <= limits::fetch_within);
+  auto ticks = limits::round_trips_per_timeout * x / limits::raft_tick;
+  least_timeout_ = std::min(ticks * limits::raft_tick, longest);
+}
+
+raft::moment replica::election_timeout() const {
+  return std::max(options_.group.election, least_timeout_);
 }
 
 void replica::hear(node_id from, const node_message& x, raft::moment now, replica_actions& out) {
@@ -214,6 +231,8 @@ void replica::reachable(node_id peer, bool yes, raft::moment now, replica_action
     unreachable_.erase(peer);
   else
     unreachable_.insert(peer);
+  if (preferred_.contains(peer))
+    put_off_handing_over(); // A zone that comes and goes is not well.
   if (!group_)
     return;
   group_->connected(peer, yes);
@@ -398,8 +417,7 @@ void replica::take_role(const raft::role& x) {
   heir_ = {};
   end_hold();
   announce_at_ = {};
-  prefer_at_ = now_ + limits::raft_prefer_after
-               + raft::moment{random_() % raft::moment{limits::raft_prefer_spread}.count()};
+  put_off_handing_over();
   for (auto& batch : std::exchange(pending_, {}))
     refuse(batch);
   refused_.clear(); // Of another epoch, all of them.

@@ -89,12 +89,13 @@ public:
 
   // What rooms, inboxes and outbox relays want.
   void add(append&& x, replica_actions& out);
-  void add(load_ticket x);
+  void add(load_ticket x, bool unconfirmed = false); ///< As in `load`.
   void refuse_from_now_on(writer_id x);
   void flush(raft::moment now, replica_actions& out);
 
-  /// Stops proposing, for limits::backup_hold_for at most. The ticket becomes readable when the
-  /// rows have all that was proposed. It is refused if this replica does not lead.
+  /// Stops proposing, at most for limits::backup_hold_for or an election timeout. The ticket
+  /// becomes readable when the rows have all that was proposed. It is refused if this replica does
+  /// not lead.
   void hold(uint64_t id, load_ticket ticket, raft::moment now, replica_actions& out);
 
   /// Goes on proposing. The ticket becomes readable only if nothing was committed to the group,
@@ -109,6 +110,9 @@ public:
   void tick(raft::moment now, replica_actions& out);
   void hear(node_id from, const node_message& x, raft::moment now, replica_actions& out);
   void reachable(node_id peer, bool yes, raft::moment now, replica_actions& out);
+
+  /// Suits the timeouts to the longest round trip from this node to another.
+  void set_round_trip(std::chrono::microseconds x);
 
   /// Who shall hold the group from now on; until the first time, its founders.
   /// The leader makes it so, a step at a time; who is not among them gives the
@@ -188,6 +192,7 @@ private:
   void append_rows(effect&& what);
   void append_log(effect&& what, uint64_t write);
   void hand_to_journal(effect&& what, uint64_t write, bool behind);
+  raft::moment election_timeout() const;
   void open_group();
   void propose();
   void confirm();
@@ -229,7 +234,10 @@ private:
   bool is_wanted(node_id x) const;
   bool is_behind(node_id x) const;
   bool is_reluctant(node_id x) const;
+  bool can_take_over(node_id x) const;
   node_id successor() const;
+  node_id heir_in_preferred_zone() const;
+  void put_off_handing_over();
   void steer();
   void change(raft::change_kind what, node_id who);
   void name_heir(node_id x);
@@ -245,6 +253,7 @@ private:
   std::optional<raft::group> group_;
   raft::role role_;
   std::set<node_id> unreachable_;
+  raft::moment least_timeout_{}; ///< It follows from the round trip.
 
   // Appends on their way to an entry that is committed.
   std::deque<batch> pending_;
@@ -301,6 +310,7 @@ private:
   // Who shall be in the group.
   uint64_t map_epoch_ = 0;
   std::vector<node_id> wanted_;    ///< Who shall lead it first.
+  std::set<node_id> preferred_;    ///< Those of them in the preferred zone.
   std::vector<node_id> everybody_; ///< In the cluster.
   std::vector<node_id> sources_;   ///< Who may have a copy, likely ones first.
   bool elsewhere_ = false;         ///< By that map, and nothing of the group is here.

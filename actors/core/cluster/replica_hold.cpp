@@ -2,6 +2,7 @@
 
 #include "schema/limits/backups.hpp"
 
+#include <algorithm>
 #include <utility>
 
 // A cluster backup needs all shards as of one moment. Each leader stops proposing until all have
@@ -18,7 +19,7 @@ void replica::hold(uint64_t id, load_ticket ticket, raft::moment now, replica_ac
   end_hold();
   if (!group_ || role_.kind != raft::role_kind::leader)
     return out.refused.push_back(ticket);
-  hold_ = {id, now + limits::backup_hold_for, ticket};
+  hold_ = {id, now + std::max<raft::moment>(limits::backup_hold_for, least_timeout_), ticket};
   propose();
   carry_out();
 }

@@ -1,5 +1,6 @@
 #include "actors/core/cluster/replica.hpp"
 
+#include "actors/core/cluster/placement.hpp"
 #include "persistence/raft/configuration.hpp"
 #include "schema/limits/cluster.hpp"
 #include "schema/limits/raft.hpp"
@@ -23,8 +24,12 @@ void replica::assign(const cluster_map& map) {
   map_epoch_ = map.epoch;
   wanted_ = map.groups[options_.id.value];
   everybody_.clear();
-  for (auto& x : map.nodes)
+  preferred_.clear();
+  for (auto& x : map.nodes) {
     everybody_.push_back(x.id);
+    if (is_wanted(x.id) && is_in_zone(x, map.preferred_zone))
+      preferred_.insert(x.id);
+  }
   sources_ = wanted_;
   for (auto& others : {everybody_, map.removed}) // Who is sent away may be the last that has it.
     std::copy_if(others.begin(), others.end(), std::back_inserter(sources_),
@@ -73,6 +78,8 @@ void replica::steer() {
   auto self = options_.group.self;
   if (auto heir = successor(); heir && is_reluctant(self))
     return name_heir(heir); // Whatever else there is to do is the successor's.
+  if (auto heir = heir_in_preferred_zone())
+    return name_heir(heir);
   auto servers = group_->servers();
   std::vector<node_id> newcomers; // That have no vote yet.
   for (auto node : wanted_) {
@@ -112,13 +119,17 @@ void replica::steer() {
     name_heir(wanted_.front());
 }
 
+bool replica::can_take_over(node_id x) const {
+  return x != options_.group.self && raft::is_voter(group_->servers(), x)
+         && !unreachable_.contains(x) && !draining_.contains(x) && !is_behind(x);
+}
+
 /// Returns a fit node that can take the group over. A node that is about to end also takes an unfit
 /// one. Returns nobody if all others are down, behind or about to end.
 node_id replica::successor() const {
   node_id unfit;
   for (auto node : wanted_) {
-    if (node == options_.group.self || !raft::is_voter(group_->servers(), node)
-        || unreachable_.contains(node) || draining_.contains(node) || is_behind(node))
+    if (!can_take_over(node))
       continue;
     if (!unfit_.contains(node))
       return node;
@@ -127,9 +138,29 @@ node_id replica::successor() const {
   return draining_.contains(options_.group.self) ? unfit : node_id{};
 }
 
+/// The group returns to the preferred zone even while a replica elsewhere is down, but not while
+/// one catches up: only this leader has kept the log for it.
+node_id replica::heir_in_preferred_zone() const {
+  auto catches_up = [this](node_id x) {
+    return !unreachable_.contains(x) && group_->keeps_log_for(x) && is_behind(x);
+  };
+  if (preferred_.empty() || preferred_.contains(options_.group.self) || now_ < prefer_at_
+      || std::ranges::any_of(wanted_, catches_up))
+    return {};
+  for (auto node : wanted_)
+    if (preferred_.contains(node) && can_take_over(node) && !unfit_.contains(node))
+      return node;
+  return {};
+}
+
+void replica::put_off_handing_over() {
+  prefer_at_ = now_ + limits::raft_prefer_after
+               + raft::moment{random_() % raft::moment{limits::raft_prefer_spread}.count()};
+}
+
 void replica::name_heir(node_id x) {
   heir_ = x;
-  heir_until_ = now_ + options_.group.election;
+  heir_until_ = now_ + election_timeout();
   hand_over();
 }
 

@@ -57,7 +57,7 @@ void inbox::start(moment now, actions& out) {
                              {keys::contacts(state_.id)}};
   if (reads_webhooks_)
     queries.push_back(query::of_row(keys::webhooks(shard)));
-  io_.load(std::move(queries), [this](const rows& x) {
+  io_.load_unconfirmed(std::move(queries), [this](const rows& x) {
     for (auto& row : x.results[0])
       state_.account = record::decode<record::account>(row.value.bytes());
     if (state_.account)
@@ -84,7 +84,7 @@ void inbox::load_list(const std::vector<row>& found) {
       rests_.load(known);
     }
   if (auto rest = inbox_io::rest_of(keys::mailboxes(state_.id), found))
-    return io_.load({*rest}, [this](const rows& x) { load_list(x.results[0]); });
+    return io_.load_unconfirmed({*rest}, [this](const rows& x) { load_list(x.results[0]); });
   pushes_.load([this] { take_early_events(); });
 }
 

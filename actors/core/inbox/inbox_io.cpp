@@ -19,6 +19,11 @@ void inbox_io::load(std::vector<query> queries, std::function<void(const rows&)>
   state_.out->loads.push_back({shard_of(state_.id), tokens_, std::move(queries)});
 }
 
+void inbox_io::load_unconfirmed(std::vector<query> queries, std::function<void(const rows&)> then) {
+  load(std::move(queries), std::move(then));
+  state_.out->loads.back().unconfirmed = true;
+}
+
 void inbox_io::load_latest(const key& at, std::function<void(const rows&)> then) {
   load({query::of_row(at)}, std::move(then));
   state_.out->loads.back().latest = true;

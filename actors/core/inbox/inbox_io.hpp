@@ -22,6 +22,9 @@ public:
 
   void load(std::vector<query> queries, std::function<void(const rows&)> then);
 
+  /// Saves a cluster's round trip. An answer from these rows must wait for a commit.
+  void load_unconfirmed(std::vector<query> queries, std::function<void(const rows&)> then);
+
   /// A row of another shard, as its leader has it.
   void load_latest(const key& at, std::function<void(const rows&)> then);
 

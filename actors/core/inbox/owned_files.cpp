@@ -259,7 +259,7 @@ void owned_files::change_rows(std::vector<query> read,
 }
 
 void owned_files::next_change() {
-  io_.load(changes_.front().read, [this](const rows& found) {
+  io_.load_unconfirmed(changes_.front().read, [this](const rows& found) {
     auto [change, then] = changes_.front().decide(found);
     io_.commit(std::move(change), [this, then = std::move(then)] {
       then();

@@ -7,12 +7,14 @@ namespace parley::core {
 void lookups::load(std::vector<query> queries, continuation then) {
   ++loading_;
   ask(std::move(queries), {std::move(then), {}, 0, true});
+  room_.out->loads.back().unconfirmed = true;
 }
 
 void lookups::load_elsewhere(std::vector<query> queries, continuation then, bool latest) {
   load(std::move(queries), std::move(then));
   elsewhere_ = tokens_;
   room_.out->loads.back().latest = latest;
+  room_.out->loads.back().unconfirmed = false;
   room_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
 }
 
@@ -24,6 +26,11 @@ void lookups::load_for(const waiting_request& x, std::vector<query> queries, con
 
 void lookups::look_up(std::vector<query> queries, continuation then) {
   ask(std::move(queries), {std::move(then), {}});
+}
+
+void lookups::look_ahead(std::vector<query> queries, continuation then) {
+  look_up(std::move(queries), std::move(then));
+  room_.out->loads.back().unconfirmed = true;
 }
 
 void lookups::ask(std::vector<query> queries, pending x) {

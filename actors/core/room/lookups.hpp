@@ -17,7 +17,8 @@ public:
     // nop
   }
 
-  /// Without them the request at the front of the room cannot be decided: all others wait.
+  /// Without them the request at the front of the room cannot be decided: all others wait. They are
+  /// read `unconfirmed`, so an answer from them must go through the room's log.
   void load(std::vector<query> queries, continuation then);
 
   /// As `load`, for rows of other shards. If that fails, `then` gets the code, and the
@@ -33,6 +34,9 @@ public:
 
   /// For the room itself.
   void look_up(std::vector<query> queries, continuation then);
+
+  /// As `look_up`, but `unconfirmed`: for rows that a send may wait for.
+  void look_ahead(std::vector<query> queries, continuation then);
 
   /// False for rows that nobody waits for any more.
   bool take(const rows& found);

@@ -75,8 +75,11 @@ void cluster_node::take(group_id of, load&& x, writer_id reader) {
   auto& at = groups_[of];
   if (world_.setting.mutations.read_without_asking)
     return read(reader, std::move(x));
-  at.core->add(++at.tickets);
-  at.loads.emplace(at.tickets, std::pair{std::move(x), world_.acknowledged[of]});
+  at.core->add(++at.tickets, x.unconfirmed);
+  auto floor = world_.acknowledged[of];
+  if (x.unconfirmed) // It may lack what another leader has acknowledged.
+    floor = std::min(floor, at.handed);
+  at.loads.emplace(at.tickets, std::pair{std::move(x), floor});
   at.readers.emplace(at.tickets, reader);
   flush_soon(of);
 }

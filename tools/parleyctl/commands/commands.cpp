@@ -387,6 +387,11 @@ void commands::add_cluster(CLI::App& app) {
   add_number(*move, "TO", said_.to, 1, 65535, "Number of a node");
   add(*cluster, "rebalance", "Spreads all replicas as if all nodes had come at once",
       [change] { change(rebalance{}); });
+  auto prefer = add(*cluster, "prefer", "Keeps the leaders in one zone while it is well",
+                    [this, change] { change(prefer_zone{said_.name}); });
+  prefer->add_option("ZONE", said_.name, "As cluster status shows it");
+  prefer->add_flag("--none")->description("Spreads the leaders over all zones again");
+  prefer->require_option(1);
 }
 
 void commands::add_node(CLI::App& to) {

@@ -136,6 +136,29 @@ std::string file_lines(const admin::cluster_status& x, const char* what,
   return result;
 }
 
+/// Returns nothing for a cluster without zones.
+std::string zone_lines(const admin::cluster_status& x) {
+  auto shares = admin::shares_of(x);
+  size_t led = 0;
+  std::string trips;
+  for (auto& node : x.nodes) {
+    led += node.zone == x.preferred_zone ? shares[node.id].leads : 0;
+    if (node.zone.empty() || node.round_trip_us == 0)
+      continue;
+    char time[32];
+    std::snprintf(time, sizeof time, "%.1f ms to node ", node.round_trip_us / 1000.0);
+    trips.append(trips.empty() ? "" : ", ").append(time).append(std::to_string(node.id.value));
+  }
+  auto result = trips.empty() ? "" : line("links", "round trips of " + trips);
+  if (!x.preferred_zone.empty())
+    result += line("preferred", "zone " + x.preferred_zone + " leads " + std::to_string(led)
+                                  + " of " + count(x.groups.size(), "groups"));
+  for (auto& [zone, groups] : admin::exposed_groups(x))
+    result += line("exposed", "zone " + zone + " has the majority of "
+                                + count(groups, "groups, which its loss would stop"));
+  return result;
+}
+
 std::string state_of(const admin::cluster_status::node& x) {
   auto state = !x.linked ? "unreachable" : x.draining ? "draining" : "up";
   return std::string{state} + (x.leaving ? ", leaving" : "");
@@ -164,6 +187,7 @@ std::string cluster_lines(const admin::cluster_status& x) {
                                      : "epoch " + std::to_string(x.epoch) + ", "
                                          + count(x.replicas, "replicas of each group; as node ")
                                          + std::to_string(x.asked.value) + " sees it");
+  result += zone_lines(x);
   if (auto nobody = admin::led_by_nobody(x); nobody != 0)
     result += line("nobody", "leads " + count(nobody, "groups:") + leaderless_groups(x));
   if (auto missing = admin::to_come(x); missing != 0)

@@ -25,6 +25,7 @@ export interface ClusterNode {
   address: string;
   zone: string;
   linked: boolean;
+  round_trip_us: number;
   leaving: boolean;
   draining: boolean;
   leads: number;
@@ -40,7 +41,15 @@ export interface Group {
   files: { node: number; missing: number; lost: number }[];
 }
 
-export interface Cluster { asked: number; nobody: number; moving: number; nodes: ClusterNode[]; groups: Group[] }
+export interface Cluster {
+  asked: number;
+  nobody: number;
+  moving: number;
+  preferred_zone: string;
+  exposed: Record<string, number>;
+  nodes: ClusterNode[];
+  groups: Group[];
+}
 
 export interface Backup {
   time: number;

@@ -66,6 +66,18 @@ suite("the dashboard of a cluster", () => Promise.all([browser.close(), ...nodes
     await operator.sees("The figures lack node 3");
   });
 
+  test("it shows round trips, the preferred zone, and a zone with majorities", async () => {
+    const status = await first.parleyctl("cluster", "status");
+    for (const [, node, address] of status.matchAll(/^([12]) +(\S+)/gm))
+      await eventually(() => first.parleyctl("cluster", "join", `${node}=${address}/paris`));
+    await eventually(() => first.parleyctl("cluster", "prefer", "paris"));
+    const operator = await Operator.open(browser, () => linkOf(first));
+    await operator.goTo("Cluster");
+    await operator.row("Nodes", /^2.*paris \(preferred\)\s*[\d.]+ ms/).waitFor();
+    await operator.sees("The loss of zone paris would stop 65 groups.");
+    await operator.picture("zones");
+  });
+
   test("a change of the cluster is previewed before it is made", async () => {
     const operator = await Operator.open(browser, () => linkOf(first));
     await operator.goTo("Cluster");

@@ -19,7 +19,8 @@ void user_contacts::when_known(std::function<void()> then) {
     return then();
   waiting_.push_back(std::move(then));
   if (waiting_.size() == 1)
-    io_.load({{keys::contacts(state_.id)}}, [this](const rows& x) { load(x.results[0]); });
+    io_.load_unconfirmed({{keys::contacts(state_.id)}},
+                         [this](const rows& x) { load(x.results[0]); });
 }
 
 void user_contacts::load(const std::vector<row>& found) {

@@ -46,8 +46,8 @@ void named_results::look_up(const requests& x) {
       add_queries(one, queries);
     }
   if (!asked.empty())
-    reads_.look_up(std::move(queries),
-                   [this, asked = std::move(asked)](const rows& found) { learn(asked, found); });
+    reads_.look_ahead(std::move(queries),
+                      [this, asked = std::move(asked)](const rows& found) { learn(asked, found); });
 }
 
 bool named_results::know(user_id user, uint64_t name) {

@@ -31,7 +31,8 @@ wire::retention retention_line::keeps() const {
 }
 
 row_reader retention_line::reader() {
-  return [this](auto queries, auto then) { reads_.look_up(std::move(queries), std::move(then)); };
+  return
+    [this](auto queries, auto then) { reads_.look_ahead(std::move(queries), std::move(then)); };
 }
 
 void retention_line::look() {

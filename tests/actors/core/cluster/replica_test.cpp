@@ -259,6 +259,31 @@ struct lazy_append : three {
   }
 };
 
+/// Each node is a zone, and that of a follower has just been preferred.
+struct zones : three {
+  node_id first = leader();
+  node_id preferred{first.value % 3 + 1};
+  node_id third{preferred.value % 3 + 1};
+
+  zones() {
+    for (auto& x : map.nodes)
+      x.zone = std::to_string(x.id.value);
+    BOOST_REQUIRE(core::apply(map, cluster_change{prefer_zone{map.find(preferred)->zone}}).ok());
+    for (auto& [id, host] : hosts)
+      host.core->assign(map);
+  }
+
+  void set_up(node_id node, bool yes) {
+    hosts[node].dead = !yes;
+    for (auto& [id, host] : hosts)
+      if (id != node) {
+        replica_actions out;
+        host.core->reachable(node, yes, now, out);
+        carry_out(id, std::move(out));
+      }
+  }
+};
+
 /// The leader holds for the backup with the id 1.
 struct holding : three {
   node_id holder = leader();
@@ -600,7 +625,8 @@ BOOST_FIXTURE_TEST_CASE(the_rows_of_a_restarted_replica_are_current_only_with_al
   BOOST_TEST(hosts[late].core->has_current_rows());
 }
 
-BOOST_FIXTURE_TEST_CASE(a_leader_settles_only_with_what_it_has_proposed_and_followers_keep_that, three) {
+BOOST_FIXTURE_TEST_CASE(a_leader_settles_only_with_what_it_has_proposed_and_followers_keep_that,
+                        three) {
   for (auto& [id, host] : hosts)
     host.backlog->keep(true);
   auto& leading = hosts[leader()];
@@ -635,6 +661,54 @@ BOOST_FIXTURE_TEST_CASE(the_journal_learns_when_the_oldest_append_of_an_entry_wa
   leading.core->flush(now, out);
   BOOST_REQUIRE(out.appends.size() == 1u);
   BOOST_TEST(out.appends.front().sent_at.count() == 100);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_preferred_zone_gets_the_group_while_another_zone_is_down, zones) {
+  set_up(third, false);
+  run(std::chrono::seconds{16});
+  BOOST_TEST(leader().value == preferred.value);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_preferred_zone_that_comes_and_goes_or_is_unfit_does_not_lead, zones) {
+  led.clear();
+  for (auto i = 0; i < 10; ++i) {
+    set_up(preferred, i % 2 == 1);
+    run(std::chrono::seconds{4});
+  }
+  is_unfit(preferred);
+  run(std::chrono::seconds{16});
+  BOOST_TEST(led[preferred] == 0u);
+  is_unfit(preferred, false);
+  run(std::chrono::seconds{1});
+  BOOST_TEST(leader().value == preferred.value);
+}
+
+BOOST_FIXTURE_TEST_CASE(far_followers_wait_longer_for_a_silent_leader_but_not_for_ever, three) {
+  for (auto& [id, host] : hosts)
+    host.core->set_round_trip(std::chrono::seconds{3});
+  run(step);
+  hosts[leader()].dead = true;
+  run(std::chrono::milliseconds{1900});
+  BOOST_TEST(!leader());
+  run(std::chrono::milliseconds{2500});
+  BOOST_TEST(!!leader());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_hold_lasts_ten_round_trips, holding) {
+  hosts[holder].core->set_round_trip(std::chrono::milliseconds{150});
+  BOOST_TEST(ask(&replica::hold, holder, 2));
+  run(std::chrono::milliseconds{1400});
+  BOOST_TEST(ask(&replica::release, holder, 2));
+}
+
+BOOST_FIXTURE_TEST_CASE(only_a_leader_serves_an_unconfirmed_load_and_it_asks_nobody, three) {
+  for (auto& [id, host] : hosts) {
+    replica_actions out;
+    host.core->add(1, true);
+    host.core->flush(now, out);
+    BOOST_TEST((id == leader() ? out.readable : out.refused).size() == 1u);
+    BOOST_TEST(out.messages.empty());
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

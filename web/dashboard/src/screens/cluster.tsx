@@ -35,6 +35,8 @@ export function Cluster() {
     <Show of={found}>{cluster => !isCluster ? <p class="dim">This node is on its own.</p> : <>
       <Trouble text={cluster.nobody > 0 && `${cluster.nobody} groups have no leader.`} />
       {cluster.moving > 0 && <p class="notice">{cluster.moving} replicas are not yet where they shall be.</p>}
+      {Object.entries(cluster.exposed).map(([zone, groups]) =>
+        <p key={zone} class="notice">The loss of zone {zone} would stop {groups} groups.</p>)}
       <Nodes cluster={cluster} />
       <Section title="Shards"><Grid cluster={cluster} /></Section>
     </>}</Show>
@@ -48,7 +50,9 @@ function Nodes({ cluster }: { cluster: Answer }) {
     { title: "Node", cell: x => x.node },
     { title: "State", cell: x => <State good={stateOf(x) === "up"} text={stateOf(x)} /> },
     { title: "Address", cell: x => x.address },
-    { title: "Zone", cell: x => x.zone || "–" },
+    { title: "Zone", cell: x => x.zone ? x.zone + (x.zone === cluster.preferred_zone ? " (preferred)" : "") : "–" },
+    { title: "Round trip", number: true,
+      cell: x => x.round_trip_us ? `${(x.round_trip_us / 1000).toFixed(1)} ms` : "–" },
     { title: "Leads", number: true, cell: x => x.leads },
     { title: "Holds", number: true, cell: x => `${x.holds} of ${x.shall_hold}` },
     useMayAct() && { title: "Actions", cell: x => <NodeActions node={String(x.node)} /> },
