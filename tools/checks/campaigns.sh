@@ -5,7 +5,7 @@
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
 #   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks,
-#                                                firefox, delays, operating, mls
+#                                                firefox, delays, operating, mls, zones
 #   sudo tools/checks/campaigns.sh release       the packages; it runs only when it is named
 set -eu
 cd "$(dirname "$0")/../.."
@@ -118,6 +118,19 @@ sdks() {
   web/test/run.sh client/test/next.ts
 }
 
+zones() {
+  if ! unshare --net true 2>/dev/null || [ ! -w /dev/net/tun ]; then
+    echo "campaign: zones are skipped, because they need root and /dev/net/tun"
+    return
+  fi
+  tools/install-packages iproute2 nftables vde-switch vde-wirefilter
+  for run in 'sends --wires 80' 'dials --wires 200' 'loss' 'loss --wires lossy --nodes-per-zone 2' \
+    'loss --wires 30 --nodes-per-zone 3 --replicas 5' 'loss --wires 30 --follow'; do
+    echo "campaign: three zones, $run"
+    echo "$run" | xargs tools/bench/zones.py
+  done
+}
+
 fuzzers() {
   cmake --preset fuzz >/dev/null
   cmake --build --preset fuzz --parallel 1
@@ -133,10 +146,10 @@ fuzzers() {
 }
 
 case ${1-} in
-  nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls) "$1" ;;
+  nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls | zones) "$1" ;;
   operating) tools/checks/operating.sh ;;
   release) packaging/release.sh ;;
-  '') echo clusters processes nodes sdks firefox delays fuzzers operating mls |
+  '') echo clusters processes nodes sdks firefox delays fuzzers operating mls zones |
     xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac
