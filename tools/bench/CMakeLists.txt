@@ -6,6 +6,9 @@ target_link_libraries(bench-families PRIVATE parley_persistence CLI11::CLI11)
 add_executable(bench-floor floor/floor_chat.cpp floor/main.cpp)
 target_link_libraries(bench-floor PRIVATE parley_persistence parley_framing)
 
+add_executable(bench-placement placement.cpp)
+target_link_libraries(bench-placement PRIVATE parley_shard)
+
 add_executable(bench-sealed sealed.cpp)
 target_link_libraries(bench-sealed PRIVATE parley_keyring)
 

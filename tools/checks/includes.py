@@ -115,6 +115,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/chat/hasher\.cpp", {"sodium"}),  # Argon2id in a pool of its own.
     # Escaping is there.
     (r"actors/log\.hpp|node/log/\w+\.[ch]pp", {"spdlog"}),
+    (r"tools/bench/placement\.cpp", {"actors/core/cluster"}),  # It measures the real code.
     (r"node/dev/sample\.cpp", {"curl"}),
     (r"tools/parleyctl/setup/setup_table\.hpp", {"toml"}),
     # They check a setup file as the node would.
