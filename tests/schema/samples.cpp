@@ -547,6 +547,8 @@ std::vector<admin::request> admin_requests() {
     {35, admin::ask_operators{}},
     {36, admin::ask_backups{}},
     {37, admin::open_dashboard{}},
+    {50, admin::ask_secrets{}},
+    {51, admin::give_command{user_id{1, 2}, change_service_token{true, 3}}},
     {38, admin::preview_change{leave_node{{2}}}},
     {39, admin::cluster_backup{admin::cluster_backup::verb::verify, {"s3://a", 1, 2, 3, true}}},
     {40, admin::backup_step{admin::backup_step::verb::copy, 1, {"/backups"}, "a key's name"}},

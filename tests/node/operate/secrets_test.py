@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Secrets change while clients write. PARLEY_LONG adds wrong orders, and nodes that come late."""
+import contextlib
 import pathlib
 import secrets
 import shutil
@@ -52,15 +53,23 @@ def wait_for_states(nodes: list[Node], *states: str) -> None:
     wait_for(lambda: all(map(has_them, nodes)))
 
 
-def is_refused(node: Node, token: str) -> bool:
-    """A socket asks the inbox at once, while HTTP believes a login for some seconds."""
+def ask_after_login(node: Node, token: str, *requests: Any) -> Any:
+    """Returns the last answer over a socket, once no change of leaders gets in the way."""
     name, _, token = token.partition("~")
 
     def attempt() -> Any:
-        with Stream(node) as stream:
+        with contextlib.suppress(ConnectionClosed), Stream(node) as stream:
             said = stream.ask("login", name=name, token=token)
-        return not said.get("error", {}).get("retryable") and said
-    return "error" in wait_for(attempt)
+            if requests and "session" in said:
+                said = stream.ask_all(*requests)[-1]
+            return not said.get("error", {}).get("retryable") and said
+        return None
+    return wait_for(attempt)
+
+
+def is_refused(node: Node, token: str) -> bool:
+    """A socket asks the inbox at once, while HTTP believes a login for some seconds."""
+    return "error" in ask_after_login(node, token)
 
 
 def service(node: Node) -> str:
@@ -71,13 +80,8 @@ def send_once(node: Node, token: str) -> tuple[int, int]:
     """Sends the same two messages at each call, and returns their numbers."""
     first = succeed(node, "POST", "/v1/conversations/@bob/messages", {"text": "by key"}, token,
                     Idempotency_Key="once").json
-    name, _, token = token.partition("~")
-
-    def attempt() -> Any:
-        with Stream(node) as stream:
-            return ("session" in stream.ask("login", name=name, token=token)
-                    and stream.ask("send", to="@bob", counter="1", text="by count").get("sent"))
-    return first["seq"], wait_for(attempt)["seq"]
+    second = ask_after_login(node, token, {"send": {"to": "@bob", "counter": "1", "text": "count"}})
+    return first["seq"], second["sent"]["seq"]
 
 
 def deployment(node: Node) -> str:
