@@ -4,8 +4,9 @@
 #include "schema/limits/raft.hpp"
 #include "schema/peer.capnp.h"
 
-#include <capnp/any.h>
 #include <lz4.h>
+
+#include <array>
 
 namespace parley {
 
@@ -55,24 +56,38 @@ void write(capnp::List<raft::schema::Entry::Row>::Builder out, std::span<const e
       write(out[i++], y);
 }
 
-/// Without a beat the entry has the bytes that it had before there were stamps.
+constexpr size_t words_for(size_t bytes) noexcept {
+  return (bytes + frame::word - 1) / frame::word;
+}
+
+/// Builds an entry in its frame, without a copy. `content` is the words that `fill` adds. Without
+/// a beat the entry has no room for a stamp.
 template <class Root, class Fill>
-frame build_stamped(uint64_t beat, Fill fill) {
-  if (beat == 0)
-    return build<Root>(fill);
-  return build<raft::schema::StampedEntry>([beat, &fill](raft::schema::StampedEntry::Builder out) {
-    out.setBeat(beat);
-    fill(capnp::AnyStruct::Builder{kj::mv(out)}.as<Root>());
-  });
+frame build_entry(uint64_t beat, size_t content, Fill fill) {
+  using stamped = raft::schema::StampedEntry;
+  auto room = 1 + capnp::sizeInWords<stamped>() + content;
+  auto words = std::make_shared<uint64_t[]>(1 + room);
+  capnp::FlatMessageBuilder builder{{reinterpret_cast<capnp::word*>(words.get() + 1), room}};
+  if (beat != 0)
+    builder.initRoot<stamped>().setBeat(beat);
+  fill(builder.getRoot<Root>());
+  auto used = builder.getSegmentsForOutput()[0].size();
+  std::array<uint32_t, 2> segment_table{0, static_cast<uint32_t>(used)};
+  std::memcpy(words.get(), segment_table.data(), frame::word);
+  return {std::move(words), 1 + used};
 }
 
 frame encode_stamped(std::span<const effect> effects, uint64_t beat) {
-  return build_stamped<raft::schema::Entry>(beat, [effects](raft::schema::Entry::Builder out) {
-    size_t count = 0;
-    for (auto& x : effects)
-      count += x.rows.size();
-    write(out.initRows(static_cast<capnp::uint>(count)), effects);
-  });
+  capnp::uint count = 0;
+  size_t content = 1; // The list begins with a tag.
+  for (auto& x : effects)
+    for (auto& y : x.rows) {
+      ++count;
+      content += capnp::sizeInWords<raft::schema::Entry::Row>() + words_for(y.key.bytes().size())
+                 + y.value.words().size();
+    }
+  return build_entry<raft::schema::Entry>(
+    beat, content, [effects, count](auto out) { write(out.initRows(count), effects); });
 }
 
 } // namespace
@@ -101,10 +116,12 @@ frame pack(const frame& entry) {
     LZ4_compress_default(entry.bytes().data(), packed.data(), as_int(size), as_int(packed.size()));
   if (length <= 0)
     return entry; // It would not be smaller.
-  return build_stamped<raft::schema::PackedEntry>(beat_of(entry), [&](raft::schema::PackedEntry::Builder out) {
-    out.setBytes(as_data({packed.data(), static_cast<size_t>(length)}));
-    out.setSize(static_cast<uint32_t>(size));
-  });
+  std::string_view bytes{packed.data(), static_cast<size_t>(length)};
+  return build_entry<raft::schema::PackedEntry>(beat_of(entry), words_for(bytes.size()),
+                                                [&](auto out) {
+                                                  out.setBytes(as_data(bytes));
+                                                  out.setSize(static_cast<uint32_t>(size));
+                                                });
 }
 
 std::optional<effect> decode_effects(const frame& bytes) {
