@@ -1,16 +1,17 @@
 #include "node/backup/shipping_lead.hpp"
 
 #include "actors/log.hpp"
+#include "node/backup/backup_schedule.hpp"
+#include "persistence/backup/cluster/restore_point.hpp"
 #include "persistence/objects/pause.hpp"
 #include "persistence/secrets.hpp"
-#include "persistence/backup/cluster/restore_point.hpp"
-#include "node/backup/backup_schedule.hpp"
 
 #include <utility>
 
 namespace parley {
 
-shipping_lead::shipping_lead(const backup_context& context, directory& dir, step_asker ask, std::string target, uint64_t term, const shipping_state& known)
+shipping_lead::shipping_lead(const backup_context& context, directory& dir, step_asker ask,
+                             std::string target, uint64_t term, const shipping_state& known)
     : context_(context), dir_(dir), ask_(std::move(ask)), target_(std::move(target)), term_(term),
       state_{.shipped = known.shipped}, beat_(first_beat_of(term)),
       complete_at_(std::chrono::steady_clock::now() - std::chrono::milliseconds{known.lag_ms}),
@@ -78,7 +79,8 @@ status shipping_lead::find_last_shipment() {
 
 bool shipping_lead::is_due(uint64_t beat) const {
   auto is_in_a_hurry = !is_failing_ && dir_.backlog->bytes() > limits::backlog_hurries_from;
-  return is_starting_ || dir_.draining || is_in_a_hurry || std::chrono::seconds{beat - beat_} >= limits::shipment_every;
+  return is_starting_ || dir_.draining || is_in_a_hurry
+         || std::chrono::seconds{beat - beat_} >= limits::shipment_every;
 }
 
 status shipping_lead::ship(std::vector<beat_moment> moments, const std::stop_token& stop) {
@@ -94,10 +96,11 @@ status shipping_lead::ship(std::vector<beat_moment> moments, const std::stop_tok
     next.chain = beat_;
   else if (done.ok())
     done = collect(busy, next, stop);
-  auto is_idle = !has_gap && busy.empty() && !has_tail_ && std::chrono::seconds{beat_ - state_.beat} < limits::idle_shipment_every;
+  auto is_idle = !has_gap && busy.empty() && !has_tail_
+                 && std::chrono::seconds{beat_ - state_.beat} < limits::idle_shipment_every;
   if (done.ok() && !is_idle)
     done = write(next, *target);
-  if (done.ok() && !backup_)
+  if (done.ok())
     done = look_for_backup(*target);
   if (!done.ok() || !backup_)
     return done;
@@ -107,7 +110,8 @@ status shipping_lead::ship(std::vector<beat_moment> moments, const std::stop_tok
 }
 
 /// Sets `busy` to the nodes that have changes.
-status shipping_lead::cut(shipment& next, std::vector<node_id>& busy, bool& has_gap, const std::stop_token& stop) {
+status shipping_lead::cut(shipment& next, std::vector<node_id>& busy, bool& has_gap,
+                          const std::stop_token& stop) {
   while (dir_.backlog->is_writing_before(beat_))
     if (!pause_for(limits::shipment_looks_every, stop))
       return {ec::stopping, {}};
@@ -134,7 +138,8 @@ status shipping_lead::cut(shipment& next, std::vector<node_id>& busy, bool& has_
   return covered.ok() || asked.ok() ? covered : asked; // A node that refuses may lead nothing.
 }
 
-status shipping_lead::collect(std::vector<node_id> busy, shipment& next, const std::stop_token& stop) {
+status shipping_lead::collect(std::vector<node_id> busy, shipment& next,
+                              const std::stop_token& stop) {
   while (!busy.empty()) {
     node_parts parts;
     if (auto asked = ask(verb::ship, busy, parts); !asked.ok())
@@ -155,7 +160,8 @@ status shipping_lead::write(shipment& next, backup_target& to) {
   auto begins_chain = next.chain != chain_;
   next.format = dir_.format;
   next.service_token = read_hex(context_.local.data_dir / "service.token").value_or("");
-  shipment_name name{dir_.incarnation_id, beat_, begins_chain ? 0 : state_.beat, next.moments.back().time};
+  shipment_name name{dir_.incarnation_id, beat_, begins_chain ? 0 : state_.beat,
+                     next.moments.back().time};
   if (auto put = to.objects().put(name.path(), encode(next).bytes()); !put.ok())
     return put;
   if (begins_chain) {
@@ -173,7 +179,8 @@ status shipping_lead::write(shipment& next, backup_target& to) {
   return {};
 }
 
-/// Asks the target only once for each backup that the settings note.
+/// A restore begins with the newest backup, so the chain must continue that one. The target is
+/// asked once for each backup that the settings note.
 status shipping_lead::look_for_backup(backup_target& in) {
   auto noted = newest_backup_in(dir_.operations());
   if (noted == looked_at_)
@@ -183,6 +190,7 @@ status shipping_lead::look_for_backup(backup_target& in) {
   auto read = in.read_newest(0, newest, unused);
   if (!read.ok() && !is_damage_in_backup(read))
     return read;
+  backup_.reset();
   if (read.ok() && newest.incarnation.id == dir_.incarnation_id && newest.after >= chain_)
     backup_ = {newest.beat, newest.time};
   wants_backup_since_ = backup_ ? 0 : wall_clock();
@@ -198,8 +206,11 @@ void shipping_lead::report(const status& done) {
   if (done.ok() && is_failing_)
     log::info("event=shipping-resumed");
   is_failing_ = !done.ok();
-  state_.failure = done.ok() && wants_backup_since_ != 0 ? "the shipped changes can be restored once the next backup is made" : done.text;
-  state_.lag_ms = static_cast<uint64_t>((std::chrono::steady_clock::now() - complete_at_) / std::chrono::milliseconds{1});
+  state_.failure = done.ok() && wants_backup_since_ != 0
+                     ? "the shipped changes can be restored once the next backup is made"
+                     : done.text;
+  state_.lag_ms = static_cast<uint64_t>((std::chrono::steady_clock::now() - complete_at_)
+                                        / std::chrono::milliseconds{1});
   node_parts unused;
   (void)ask(verb::report, {}, unused); // A node that misses it gets the next one.
 }
