@@ -3,7 +3,6 @@
 
 With PARLEY_LONG the cluster has five nodes, and 20 random moments are restored.
 """
-import base64
 import datetime
 import glob
 import json
@@ -80,7 +79,7 @@ class Churn(threading.Thread):
         """The outbox mends a list that is behind its room, but nothing mends one that is ahead."""
         members = succeed(node, "GET", f"/v1/rooms/{self.room}/members", None, self.owner).bytes
         return all((name.encode() in members) == any(
-            x["conversation"] == self.room and not x.get("left")
+            x["conversation"] == self.room and not x.get("last_seq")
             for x in succeed(node, "GET", "/v1/conversations", None, token).json["conversations"])
             for name, token in self.guests.items())
 
@@ -271,7 +270,7 @@ class OneNode(Case):
         self.node.account("eve")
         for _ in range(20_000):
             send(self.node, self.ada, "@eve", kind="noise",
-                 body=base64.b64encode(os.urandom(16_000)).decode())
+                 body=os.urandom(16_000).hex())
         self.say("in the outage")
         s3.refuses = lambda *_: None
         wait_until_shipped(self.node)
