@@ -8,7 +8,8 @@ status ask_round(const step_asker& ask, const std::vector<node_id>& nodes, const
   status result;
   std::vector<time_us> times;
   auto asked = wall_clock();
-  for (auto& x : ask(nodes, step).items) {
+  auto answers = ask(nodes, step);
+  for (auto& x : answers.items) {
     auto reply = admin::decode_reply(x.reply).value_or(admin::reply{});
     auto error = std::get_if<admin::error>(&reply.body);
     auto is_silent = error != nullptr && error->code == ec::unresponsive;
@@ -23,7 +24,7 @@ status ask_round(const step_asker& ask, const std::vector<node_id>& nodes, const
     }
   }
   if (nodes.empty())
-    clock.adjust(std::move(times), asked, wall_clock());
+    clock.adjust(std::move(times), answers.items.size(), asked, wall_clock());
   return result;
 }
 

@@ -37,10 +37,12 @@ void shipping_lead::run(const std::stop_token& stop) {
     if (seen = moments.back().beat; !is_due(seen))
       continue;
     beat_ = seen;
+    auto has_tried_enough = moments.size() >= limits::backup_attempts;
     auto done = ship(std::move(moments), stop);
     beats.forget_up_to(state_.beat);
     report(done);
-    is_starting_ = false;
+    if (done.code != ec::retry || has_tried_enough)
+      is_starting_ = false;
   }
 }
 

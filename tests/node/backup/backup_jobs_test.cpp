@@ -110,9 +110,10 @@ BOOST_FIXTURE_TEST_CASE(an_extra_backup_waits_only_for_its_own_failure_and_puts_
   BOOST_TEST(due(60min) == "create");
 }
 
-BOOST_AUTO_TEST_CASE(the_middle_clock_counts_even_if_the_own_one_is_ahead) {
+BOOST_AUTO_TEST_CASE(the_middle_clock_counts_even_if_the_own_one_is_ahead_and_a_node_is_silent) {
   median_clock clock;
-  clock.adjust({at(3min), at(0s), at(-2min)}, at(3min), at(3min + 1s));
+  clock.adjust({at(3min), at(0s), at(-2min)}, 3, at(3min), at(3min + 1s));
+  clock.adjust({at(3min), at(-2min)}, 3, at(3min), at(3min + 1s));
   auto before = wall_clock();
   auto own = clock.now() + std::chrono::microseconds{3min + 1s}.count();
   BOOST_TEST(before <= own);

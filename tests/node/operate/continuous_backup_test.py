@@ -35,7 +35,7 @@ def in_utc(moment):
 
 
 def shipped(node):
-    return insist(node, "backup", "list").get("shipped") or 0
+    return node.operate("GET", "backups").json.get("shipped") or 0
 
 
 def wait_until_shipped(node):
@@ -106,6 +106,14 @@ class Case(unittest.TestCase):
             self.assertEqual(json.loads(checked.stdout)["wrong"], [], in_utc(moment))
         return moment
 
+    def load(self, node, *words):
+        swarm = self.enterContext(subprocess.Popen(
+            [os.path.join(BIN, "parley-swarm"), "--connect", f"127.0.0.1:{node.port}",
+             "--service-token", data_of(node) / "service.token", "--users", "40", "--seconds",
+             "3600", *words], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        self.addCleanup(swarm.kill)
+        return swarm
+
     def copy(self, *words):
         return Node("--restore", str(self.target), "--restore-as", "copy", "--user-rate", "0",
                     *self.options, *words)
@@ -128,16 +136,6 @@ class Clusters(Case):
         program.chmod(0o700)
         return str(program)
 
-    def load(self, node):
-        """Adds devices that receive, so that their cursors follow the rooms in other shards."""
-        swarm = self.enterContext(subprocess.Popen(
-            [os.path.join(BIN, "parley-swarm"), "--connect", f"127.0.0.1:{node.port}",
-             "--service-token", data_of(node) / "service.token", "--scenario", "rooms", "--users",
-             "40", "--rate", "50", "--seconds", "3600"],
-            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
-        self.addCleanup(swarm.kill)
-        return swarm
-
     def assert_has_all_before(self, moment, chains, node):
         for chain in chains:
             numbers = chain.restored_at(node)
@@ -156,7 +154,8 @@ class Clusters(Case):
             others = [x for x in old.nodes if x is not lead]
             chains = [Chain(node, f"writer{i}") for i, node in enumerate(others)]
             churn = Churn(others[0])
-            swarm = self.load(others[0])
+            # The cursors of its devices follow rooms in other shards.
+            swarm = self.load(others[0], "--scenario", "rooms", "--rate", "50")
             first = begin_shipping(others[0], self.target)
             for _ in range(5 if LONG else 0):
                 wait_until_shipped(others[0])
@@ -267,10 +266,10 @@ class OneNode(Case):
         self.target, self.options = "s3://chat/one", s3.options
         self.begin()
         s3.refuses = lambda *_: (403, "AccessDenied")
-        self.node.account("eve")
-        for _ in range(20_000):
-            send(self.node, self.ada, "@eve", kind="noise",
-                 body=os.urandom(16_000).hex())
+        swarm = self.load(self.node, "--size", "16000")
+        for mib in range(50, 500, 50):
+            wait_for(lambda x=mib: self.node.ctl("status")["store"]["file_bytes"] > x << 20)
+        swarm.kill()
         self.say("in the outage")
         s3.refuses = lambda *_: None
         wait_until_shipped(self.node)
