@@ -36,7 +36,7 @@ class Clusters(Rescues):
         wait_for(lambda: operating.insist(old[0], "backup", "list").get("shipped", 0)
                  > chain.acknowledged[-1], backs_off=True)
         old[1].kill()
-        self.assertIn("node 1 at", self.offline("rescue", survivor)["warnings"][0])
+        self.assertIn("node 1 at", self.offline("rescue", survivor)["warnings"][-1])
         old[0].kill()
 
         before = fingerprint(survivor)
@@ -85,6 +85,16 @@ class Clusters(Rescues):
 
 
 class Sources(Rescues):
+    def test_a_target_that_was_not_named_is_pointed_out_and_left_alone(self) -> None:
+        self.found_alone()
+        target = self.place / "backups"
+        operating.insist(self.node, "backup", "schedule", str(target), "--every", "6h")
+        wait_for(lambda: self.node.operate("GET", "backups").json["backups"])
+        into, report = self.rescue(self.disk_after_kill())
+        self.assertIn(str(target), report["warnings"][0])
+        operating.logged(self.enterContext(NodeFrom(into)), "took-over")
+        self.assertEqual(list(target.glob("fenced/*")), [])
+
     def test_a_longer_log_wins_over_the_target_unless_it_was_overruled(self) -> None:
         self.found_alone()
         ada, target = self.node.account("ada"), self.place / "backups"

@@ -117,6 +117,8 @@ findings carry_out(const options& how, const rescue_words& words, rescue_plan pl
   standing next{origin.deployment, origin.incarnation.child(origin.time, false), origin.time};
   auto settings = settings_after_restore(newest_settings(rows),
                                          {restore_as::takeover, origin.time, origin.until});
+  if (plan.backup == nullptr) // The takeover would fence whoever uses that target by now.
+    settings.operations.takeover.paused_schedule = {};
   rows.apply(rows_of_node(origin, next.self, shard_set{}.set(), encode(settings)));
   rows.flush();
   if (!origin.service_token.empty())

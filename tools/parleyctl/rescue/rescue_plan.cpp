@@ -27,6 +27,19 @@ std::string source_of(const shard_plan& x) {
   return x.replica != nullptr ? x.replica->directory.string() : "nowhere";
 }
 
+/// Returns an empty text if the disk knows no schedule.
+std::string scheduled_target_of(const survivor& disk, shard_id shard) {
+  std::optional<std::string> row;
+  must(read_row(*disk.rows, keys::webhooks(shard), row));
+  for (auto state = disk.replica_of(shard).value_or(replica_state{});
+       auto& [index, change] : state.unapplied)
+    for (auto& x : change.rows)
+      if (x.key == keys::webhooks(shard))
+        row = x.value.bytes();
+  auto settings = row ? decode_webhooks(*row) : nullptr;
+  return settings ? settings->operations.schedule.target : "";
+}
+
 } // namespace
 
 rescue_plan::rescue_plan(std::span<const survivor> survivors, const stored_backup* backup)
@@ -36,8 +49,16 @@ rescue_plan::rescue_plan(std::span<const survivor> survivors, const stored_backu
   origin = latest.origin;
   origin.time = origin.until = std::max(wall_clock(), origin.incarnation.restored_from + 1);
   check_sources();
-  for (uint8_t i = 0; i < shard_count; ++i)
+  std::string unused_target;
+  for (uint8_t i = 0; i < shard_count; ++i) {
     shards[i] = choose({i});
+    if (backup == nullptr && unused_target.empty() && shards[i].replica != nullptr)
+      unused_target = scheduled_target_of(*shards[i].replica, {i});
+  }
+  if (!unused_target.empty())
+    warnings.push_back(
+      "the backups in " + unused_target
+      + " may be newer; without --target they are not used, and the new cluster has no schedule");
 }
 
 void rescue_plan::check_sources() {
@@ -61,7 +82,7 @@ void rescue_plan::check_sources() {
     throw command_failed{failed, name + " has a backup of "
                                    + name_of_incarnation(made.incarnation.id)
                                    + ", and these disks belong to " + name_of_incarnation(own.id)
-                                   + ": restore that backup, or leave out --target"};
+                                   + ": if that deployment is lost too, restore its backup"};
   origin.format = std::max(origin.format, made.format);
 }
 
