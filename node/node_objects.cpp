@@ -51,6 +51,8 @@ status node::restore(const node_options& options, effect& ending) {
   auto done = read_row(*disk_, keys::starts(), starts);
   if (done.ok())
     done = read_row(*disk_, keys::restoring(), restoring);
+  if (starts && !options.objects.restore.empty())
+    log::info("event=restore-skipped data-dir={}", options.data_dir.string());
   if (!done.ok() || starts)
     return done;
   if (!options.objects.restore.empty() && !options.join) {

@@ -262,16 +262,16 @@ class OneNode(Case):
 
     @unittest.skipUnless(LONG, "it fills the backlog")
     def test_shipping_resumes_from_a_new_backup_after_a_long_outage_and_after_a_kill(self):
-        s3 = self.enterContext(Double())
-        self.target, self.options = "s3://chat/one", s3.options
+        (mount := self.place / "mount").mkdir()
+        self.target = mount / "backups"
         self.begin()
-        s3.refuses = lambda *_: (403, "AccessDenied")
+        unmounted = mount.rename(self.place / "unmounted")
         swarm = self.load(self.node, "--size", "16000")
         for mib in range(50, 500, 50):
             wait_for(lambda x=mib: self.node.ctl("status")["store"]["file_bytes"] > x << 20)
         swarm.kill()
         self.say("in the outage")
-        s3.refuses = lambda *_: None
+        unmounted.rename(mount)
         wait_until_shipped(self.node)
         self.say("before the kill")
         self.node.kill()

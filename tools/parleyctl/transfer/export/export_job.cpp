@@ -87,12 +87,24 @@ void print_conversations(session_pool& pool, const std::vector<listed_conversati
   });
 }
 
+/// A key that may not ask, and a tenant without a row, give no reason to refuse.
+void refuse_if_deleting(node_session& node, const std::string& tenant) try {
+  node_session::outside of_tenants{node, true};
+  if (node.ask<wire::tenant>(wire::get_tenant{tenant}).state == wire::tenant_state::deleting)
+    throw command_failed{failed,
+                         "the tenant " + tenant + " is being deleted, and is no longer whole"};
+} catch (const refused&) {
+  return;
+}
+
 } // namespace
 
 int run_export(const options& how, const export_options& given) {
   session_pool pool{read_access(given.access, how, false)};
   auto where = tenancy_of(pool);
   require_scopes(pool, scope::users | scope::rooms | scope::read);
+  if (where.in_tenant && !where.is_bound)
+    refuse_if_deleting(pool.one(), pool.access().tenant);
   if (!given.files.empty())
     make_folder(given.files);
   auto policy = export_policy(pool.one(), where);
