@@ -187,7 +187,8 @@ struct merge_files {
   bool one_by_one = false; ///< The disk is full, so each file is rewritten by itself.
 };
 
-/// Has a replica hold its proposals for a cluster backup, or go on; or report when its proposals so far have ended.
+/// Has a replica hold its proposals for a cluster backup, or go on; or report when its proposals so
+/// far have ended.
 struct hold_order {
   enum class verb : uint8_t { hold, release, settle };
 

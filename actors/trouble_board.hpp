@@ -18,7 +18,7 @@ public:
     bucket,         ///< The bucket has another key or owner. The node takes no uploads.
     vital_settings, ///< Options for files or logins differ. The node takes no uploads.
     other_settings, ///< Other options differ. The node leads all the same.
-    key_files, ///< A key file is not applied as it stands. The node leads all the same.
+    key_files,      ///< A key file is not applied as it stands. The node leads all the same.
   };
 
   /// An empty text ends the trouble. Returns true if the text is another one than before.

@@ -67,8 +67,10 @@ void node::make_admin_endpoint(const node_options& options) {
     auto result = dir_->troubles.all();
     if (auto why = why_undecided(); !why.empty())
       result.push_back(std::move(why));
-    if (auto x = shipping_(); x && std::chrono::milliseconds{x->lag_ms} > limits::shipping_lags_after)
-      result.push_back("continuous backup lags by " + std::to_string(x->lag_ms / 1000) + " s" + (x->failure.empty() ? "" : ": " + x->failure));
+    if (auto x = shipping_();
+        x && std::chrono::milliseconds{x->lag_ms} > limits::shipping_lags_after)
+      result.push_back("continuous backup lags by " + std::to_string(x->lag_ms / 1000) + " s"
+                       + (x->failure.empty() ? "" : ": " + x->failure));
     return result;
   };
   endpoint_->last_lines = [](bool audit) { return audit ? last_audit_lines() : last_log_lines(); };
@@ -112,7 +114,8 @@ facts node::describe_shipping() const {
   if (!dir_->operations().schedule.continuous)
     return {};
   auto state = shipping_().value_or(shipping_state{});
-  facts result{{"shipped", fact::moment{state.shipped}}, {"lag", std::chrono::microseconds{state.lag_ms * 1000}}};
+  facts result{{"shipped", fact::moment{state.shipped}},
+               {"lag", std::chrono::microseconds{state.lag_ms * 1000}}};
   if (!state.failure.empty())
     result.emplace_back("not-shipped", state.failure);
   return result;
@@ -123,13 +126,15 @@ void node::wait_for_last_shipment() const {
   using namespace std::chrono;
   if (cluster_ || !backups_)
     return;
-  for (auto began = steady_clock::now();; std::this_thread::sleep_for(limits::shipment_looks_every)) {
+  for (auto began = steady_clock::now();;
+       std::this_thread::sleep_for(limits::shipment_looks_every)) {
     auto waited = steady_clock::now() - began;
     auto state = shipping_();
     if (!state || milliseconds{state->lag_ms} < waited)
       return;
     if (waited >= limits::last_shipment_within)
-      return log::warn("event=shipping-failed text={}", "the node stops before its last changes are shipped");
+      return log::warn("event=shipping-failed text={}",
+                       "the node stops before its last changes are shipped");
   }
 }
 
@@ -170,7 +175,8 @@ std::vector<prometheus::MetricFamily> node::figures() const {
      certificate_ends_.load(), cluster_ ? cluster_->certificate_ends() : 0,
      operators ? operators->certificate_ends() : 0, shared.verified,
      shared.verify_failure.time != 0, shared.backup_failure.time != 0 || own_backup_failed,
-     shared.schedule.target.empty() ? 0 : shared.schedule.every, !why_undecided().empty(), shipping_()},
+     shared.schedule.target.empty() ? 0 : shared.schedule.every, !why_undecided().empty(),
+     shipping_()},
     why_not_ready().empty());
 }
 

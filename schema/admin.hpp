@@ -326,8 +326,8 @@ struct backup_part {
   uint64_t uploaded = 0;
   std::vector<shard_backup> results{}; ///< By shard.
   time_us time = 0;                    ///< The time on the node's clock.
-  uint64_t beat = 0; ///< The highest that has reached the node.
-  uint64_t after = 0; ///< The beat of the last shipment to the target that the node knows of.
+  uint64_t beat = 0;                   ///< The highest that has reached the node.
+  uint64_t after = 0;   ///< The beat of the last shipment to the target that the node knows of.
   bool has_gap = false; ///< The node lacks changes that follow the last shipment.
   shipment share{};
 };

@@ -33,7 +33,7 @@ struct backup_manifest {
   parley::incarnation incarnation{}; ///< The one that made it, without its secret for tokens.
   time_us until = 0;                 ///< No row has a later time. Release 0.3.0 left it at 0.
   uint64_t after = 0; ///< The beat of a shipment whose changes are all in it; 0: there was none.
-  uint64_t beat = 0; ///< No change in it has a higher beat.
+  uint64_t beat = 0;  ///< No change in it has a higher beat.
   bool extra = false; ///< It was made only so that shipping could resume.
 
   backup_author author() const noexcept {
@@ -72,9 +72,9 @@ struct shipped_file {
 /// The changes of all shards since the shipment before, or one node's share of them.
 struct shipment {
   uint64_t chain = 0; ///< The beat of the first shipment since which no change is missing.
-  std::vector<uint64_t> positions{}; ///< The last change of each shard.
+  std::vector<uint64_t> positions{};  ///< The last change of each shard.
   std::vector<beat_moment> moments{}; ///< The beats that it completes; the last one is its own.
-  std::vector<std::string> pieces{}; ///< In the order in which they are applied.
+  std::vector<std::string> pieces{};  ///< In the order in which they are applied.
   std::vector<shipped_file> files{};
 
   // As in a manifest.
@@ -85,11 +85,11 @@ struct shipment {
 
 /// Says how far continuous backup has come.
 struct shipping_state {
-  uint64_t beat = 0; ///< That of the last shipment in the target; 0: none is known.
+  uint64_t beat = 0;                 ///< That of the last shipment in the target; 0: none is known.
   std::vector<uint64_t> positions{}; ///< Those of that shipment.
-  time_us shipped = 0; ///< The newest moment that can be restored; 0: none is known.
-  uint64_t lag_ms = 0; ///< The time since the target last had all changes.
-  std::string failure{}; ///< Why nothing newer can be restored.
+  time_us shipped = 0;               ///< The newest moment that can be restored; 0: none is known.
+  uint64_t lag_ms = 0;               ///< The time since the target last had all changes.
+  std::string failure{};             ///< Why nothing newer can be restored.
 };
 
 frame encode(const shipment& x);

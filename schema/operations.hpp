@@ -50,7 +50,7 @@ struct made_backup {
   uint64_t missing_files = 0;
   uint64_t milliseconds = 0;
   time_us verified = 0; ///< 0: it was not restored for a trial.
-  bool extra = false; ///< As in its manifest.
+  bool extra = false;   ///< As in its manifest.
 
   friend bool operator==(const made_backup&, const made_backup&) = default;
 };

@@ -195,7 +195,7 @@ struct account {
   std::string tenant{};
   std::string rights{}; ///< The name of the profile of rights; empty: the default one.
   record::list_log list_log{};
-  std::string renewed_token{}; ///< Nodes write it to service.token.
+  std::string renewed_token{};               ///< Nodes write it to service.token.
   std::vector<std::string> earlier_tokens{}; ///< Their hashes. They log in as its device.
 };
 

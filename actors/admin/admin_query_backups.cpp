@@ -41,8 +41,10 @@ bool admin_query_state::admit(const change_operations& x) {
     return false;
   auto schedules = x.what == change_operations::verb::schedule && !x.plan.target.empty();
   auto usable = schedules ? endpoint_->check_backup_target(x.plan.target) : status{};
-  if (auto code = dir_->refusal_for(record::format_with_shipping); schedules && x.plan.continuous && code != ec::none)
-    usable = {code, "continuous backup needs disk format " + std::to_string(record::format_with_shipping) + " on all nodes"};
+  if (auto code = dir_->refusal_for(record::format_with_shipping);
+      schedules && x.plan.continuous && code != ec::none)
+    usable = {code, "continuous backup needs disk format "
+                      + std::to_string(record::format_with_shipping) + " on all nodes"};
   if (x.what == change_operations::verb::take_over)
     usable = check_takeover(*dir_);
   if (!usable.ok())
@@ -99,7 +101,9 @@ void admin_query_state::ask(const admin::backup_step& x) {
       led[i] = dir_->groups[i].leader == dir_->self.value;
     return take_step(led);
   }
-  auto order = x.what == verb::cut ? hold_order::verb::settle : x.what == verb::release ? hold_order::verb::release : hold_order::verb::hold;
+  auto order = x.what == verb::cut       ? hold_order::verb::settle
+               : x.what == verb::release ? hold_order::verb::release
+                                         : hold_order::verb::hold;
   missing_ = shard_count;
   for (size_t i = 0; i < shard_count; ++i)
     detail::send_home(self, dir_->replicas[i], hold_order{x.id, order});

@@ -22,7 +22,8 @@ bool is_for(const admin::addressee& to, const command_body& what) {
   if (is_any<erase_file, count_erasures, list_cases>(what) || is_of_webhooks(what)
       || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
-  if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery, change_service_token>(what))
+  if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery,
+             change_service_token>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);

@@ -31,7 +31,9 @@ std::optional<admin::cluster_backup> due_backup_job(const operations& x, time_us
 
 bool is_extra_backup_due(const operations& x, time_us since, time_us now) {
   auto failed = x.backup_failure.time;
-  return since != 0 && (failed < since || std::chrono::microseconds{std::abs(now - failed)} >= limits::backup_again_after);
+  return since != 0
+         && (failed < since
+             || std::chrono::microseconds{std::abs(now - failed)} >= limits::backup_again_after);
 }
 
 time_us newest_backup_in(const operations& x) {

@@ -57,7 +57,8 @@ private:
   void lead_shipping(const backup_plan& schedule);
   status begin_job(admin::cluster_backup job, cause why);
   void run(const admin::cluster_backup& job, cause why, const std::stop_token& stop);
-  status create(const backup_plan& plan, cause why, backup_target& target, const std::stop_token& stop);
+  status create(const backup_plan& plan, cause why, backup_target& target,
+                const std::stop_token& stop);
   status take_with_retries(const backup_plan& plan, const std::stop_token& stop, taken_backup& out);
   status verify(const backup_plan& plan, backup_target& target, const std::stop_token& stop);
   void drop_old(const backup_plan& plan, const standing& by, backup_target& target) const;
@@ -71,7 +72,7 @@ private:
   backup_share share_;
   shipping_share shipping_;
   std::optional<shipping_lead> lead_; ///< Only the thread of look_after() and stop() uses it.
-  std::atomic<uint64_t> attempt_{0}; ///< The id of this node's own attempt.
+  std::atomic<uint64_t> attempt_{0};  ///< The id of this node's own attempt.
   std::chrono::steady_clock::time_point scheduled_at_;
   std::mutex mutex_;
   std::stop_source stopped_; ///< The node stops. A job that is only cancelled still notes that.

@@ -24,7 +24,9 @@ public:
     std::ranges::sort(times);
     auto is_ahead = [&](time_us x) { return offset_ < x - answered; };
     auto is_behind = [&](time_us x) { return offset_ > x - asked; };
-    auto are_most = [&](auto test) { return 2 * static_cast<size_t>(std::ranges::count_if(times, test)) > nodes; };
+    auto are_most = [&](auto test) {
+      return 2 * static_cast<size_t>(std::ranges::count_if(times, test)) > nodes;
+    };
     if (times.empty() || (is_set_ && !are_most(is_ahead) && !are_most(is_behind)))
       return;
     is_set_ = 2 * times.size() > nodes;

@@ -6,13 +6,15 @@
 namespace parley {
 
 metronome::metronome(change_backlog& backlog, const median_clock& clock, uint64_t term)
-    : backlog_(backlog), clock_(clock), thread_([this, term](const std::stop_token& stop) { run(term, stop); }) {
+    : backlog_(backlog), clock_(clock),
+      thread_([this, term](const std::stop_token& stop) { run(term, stop); }) {
   // nop
 }
 
 void metronome::run(uint64_t term, const std::stop_token& stop) {
   constexpr time_us second = 1'000'000;
-  for (auto last = clock_.now() / second; pause_for(std::chrono::microseconds{second - clock_.now() % second}, stop);) {
+  for (auto last = clock_.now() / second;
+       pause_for(std::chrono::microseconds{second - clock_.now() % second}, stop);) {
     auto now = clock_.now() / second;
     auto beat = backlog_.beat() + 1;
     if (beat > first_beat_of(term + 1))
@@ -30,7 +32,8 @@ void metronome::run(uint64_t term, const std::stop_token& stop) {
 
 std::vector<beat_moment> metronome::wait(uint64_t after, const std::stop_token& stop) {
   std::unique_lock lock{mutex_};
-  raised_.wait(lock, stop, [this, after] { return !moments_.empty() && moments_.back().beat > after; });
+  raised_.wait(lock, stop,
+               [this, after] { return !moments_.empty() && moments_.back().beat > after; });
   if (stop.stop_requested())
     return {};
   return {moments_.begin(), moments_.end()};

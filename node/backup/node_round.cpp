@@ -4,7 +4,8 @@
 
 namespace parley {
 
-status ask_round(const step_asker& ask, const std::vector<node_id>& nodes, const admin::backup_step& step, median_clock& clock, node_parts& out) {
+status ask_round(const step_asker& ask, const std::vector<node_id>& nodes,
+                 const admin::backup_step& step, median_clock& clock, node_parts& out) {
   status result;
   std::vector<time_us> times;
   auto asked = wall_clock();

@@ -2,10 +2,10 @@
 
 #include "actors/directory.hpp"
 #include "node/backup/backup_context.hpp"
+#include "node/backup/kept_target.hpp"
 #include "node/backup/metronome.hpp"
 #include "node/backup/node_round.hpp"
 #include "persistence/backup/cluster/shipments.hpp"
-#include "node/backup/kept_target.hpp"
 
 namespace parley {
 
@@ -19,7 +19,8 @@ namespace parley {
 class shipping_lead {
 public:
   /// `known` is the last report of an earlier lead.
-  shipping_lead(const backup_context& context, directory& dir, step_asker ask, std::string target, uint64_t term, const shipping_state& known);
+  shipping_lead(const backup_context& context, directory& dir, step_asker ask, std::string target,
+                uint64_t term, const shipping_state& known);
 
   bool is_for(const std::string& target, uint64_t term) const noexcept {
     return target == target_ && term == term_;
@@ -44,7 +45,8 @@ private:
   status find_last_shipment();
   bool is_due(uint64_t beat) const;
   status ship(std::vector<beat_moment> moments, const std::stop_token& stop);
-  status cut(shipment& next, std::vector<node_id>& busy, bool& has_gap, const std::stop_token& stop);
+  status cut(shipment& next, std::vector<node_id>& busy, bool& has_gap,
+             const std::stop_token& stop);
   status collect(std::vector<node_id> busy, shipment& next, const std::stop_token& stop);
   status write(shipment& next, backup_target& to);
   status look_for_backup(backup_target& in);
@@ -60,12 +62,12 @@ private:
   kept_target kept_;
 
   shipping_state state_;
-  uint64_t beat_ = 0;  ///< That of the current round.
-  uint64_t chain_ = 0; ///< That of the last shipment.
-  time_us written_ = 0; ///< The time of the last shipment.
+  uint64_t beat_ = 0;    ///< That of the current round.
+  uint64_t chain_ = 0;   ///< That of the last shipment.
+  time_us written_ = 0;  ///< The time of the last shipment.
   bool has_tail_ = true; ///< The last shipment may have entries that only a later moment includes.
   bool is_failing_ = false;
-  std::optional<beat_moment> backup_; ///< The backup that the chain continues.
+  std::optional<beat_moment> backup_;                 ///< The backup that the chain continues.
   std::chrono::steady_clock::time_point complete_at_; ///< When the target last had all changes.
 
   std::atomic<bool> is_starting_{true};

@@ -10,7 +10,8 @@ bool shipping_share::upload::has_ended() const {
   return !result.valid() || result.wait_for(std::chrono::seconds{}) == std::future_status::ready;
 }
 
-shipping_share::shipping_share(const backup_context& context, directory& dir) : context_(context), dir_(dir) {
+shipping_share::shipping_share(const backup_context& context, directory& dir)
+    : context_(context), dir_(dir) {
   follow_schedule();
 }
 
@@ -43,7 +44,8 @@ std::optional<shipping_state> shipping_share::state_at(const std::string& target
   if (target_.empty() || target != target_)
     return std::nullopt;
   auto result = state_;
-  result.lag_ms += static_cast<uint64_t>((std::chrono::steady_clock::now() - reported_at_) / std::chrono::milliseconds{1});
+  result.lag_ms += static_cast<uint64_t>((std::chrono::steady_clock::now() - reported_at_)
+                                         / std::chrono::milliseconds{1});
   return result;
 }
 
@@ -76,7 +78,9 @@ status shipping_share::cut(const admin::backup_step& x, admin::backup_part& part
   if (!uploads_.empty())
     uploads_.back().thread.request_stop();
   if (!part.has_gap)
-    uploads_.push_back({x.id, {part.shards, after, part.share.positions, shipment_name{dir_.incarnation_id, x.id}.prefix_of(dir_.self)}});
+    uploads_.push_back({x.id,
+                        {part.shards, after, part.share.positions,
+                         shipment_name{dir_.incarnation_id, x.id}.prefix_of(dir_.self)}});
   return {};
 }
 
@@ -87,7 +91,9 @@ status shipping_share::ship(const admin::backup_step& x, admin::backup_part& par
   auto& current = uploads_.back();
   if (!current.result.valid()) {
     std::packaged_task<status(std::stop_token)> task{
-      [this, &current, plan = x.plan](const std::stop_token& stop) { return run(current, plan, stop); }};
+      [this, &current, plan = x.plan](const std::stop_token& stop) {
+        return run(current, plan, stop);
+      }};
     current.result = task.get_future();
     current.thread = std::jthread{std::move(task)};
   }
@@ -109,7 +115,9 @@ status shipping_share::run(upload& x, const backup_plan& plan, const std::stop_t
   auto pace = [&stop](uint64_t, uint64_t) {
     return stop.stop_requested() ? status{ec::retry, "it has begun another shipment"} : status{};
   };
-  return upload_changes(*dir_.backlog, x.range, {*context_.local.rows, open_file, pace, plan.allow_missing_files}, target->objects(), x.share);
+  return upload_changes(*dir_.backlog, x.range,
+                        {*context_.local.rows, open_file, pace, plan.allow_missing_files},
+                        target->objects(), x.share);
 }
 
 void shipping_share::note(const shipping_state& x) {

@@ -2,8 +2,8 @@
 
 #include "actors/directory.hpp"
 #include "node/backup/backup_context.hpp"
-#include "persistence/backup/cluster/change_upload.hpp"
 #include "node/backup/kept_target.hpp"
+#include "persistence/backup/cluster/change_upload.hpp"
 
 #include <chrono>
 #include <future>
@@ -21,7 +21,8 @@ public:
   shipping_share(const backup_context& context, directory& dir);
   ~shipping_share();
 
-  /// `part.shards` comes with the shards that this node leads; at a cut, with those that have settled.
+  /// `part.shards` comes with the shards that this node leads; at a cut, with those that have
+  /// settled.
   status take(const admin::backup_step& x, admin::backup_part& part);
 
   /// Once a second: follows the schedule, and frees what is shipped.

@@ -1,9 +1,9 @@
 #include "node/options/options_objects.hpp"
 
 #include "persistence/objects/s3_settings.hpp"
+#include "schema/json/times.hpp"
 #include "tools/cli/restore_choice.hpp"
 #include "tools/cli/s3_options.hpp"
-#include "schema/json/times.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -38,7 +38,8 @@ void add_object_options(CLI::App& app, object_options& out) {
       "the same on all founders")
     ->type_name("TARGET")
     ->check(is_target);
-  cli::add_restore_moments(app, "--restore-", out.restore_before, out.restore_moment, wire::read_moment);
+  cli::add_restore_moments(app, "--restore-", out.restore_before, out.restore_moment,
+                           wire::read_moment);
   cli::add_restore_choice(app, "--restore-as", out.restore_choice);
 }
 

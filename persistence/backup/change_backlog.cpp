@@ -14,7 +14,8 @@ size_t memory_of(const kept_change& x) {
   return 2 * sizeof x + x.entry.size_bytes() + x.files.size() * sizeof(new_file);
 }
 
-/// The row of a file is written again for each message that names it, so only its first write counts.
+/// The row of a file is written again for each message that names it, so only its first write
+/// counts.
 std::vector<new_file> new_files_in(std::span<const effect> batch, const row_view& disk) {
   static const auto sample = keys::kept_file({}, {});
   std::vector<new_file> result;
@@ -45,7 +46,8 @@ void change_backlog::raise_beat(uint64_t to) noexcept {
     continue;
 }
 
-void change_backlog::add(group_id group, uint64_t position, const frame& entry, const effect& rows, const row_view& disk) {
+void change_backlog::add(group_id group, uint64_t position, const frame& entry, const effect& rows,
+                         const row_view& disk) {
   if (group == map_group || !has_room())
     return skip_to(group, position);
   raise_beat(beat_of(entry)); // After a start the entry may come from the node's own log.

@@ -54,7 +54,8 @@ public:
   // -- for the writers of rows --------------------------------------------------------------
 
   /// Takes an entry that a replica is about to apply to `disk`; `rows` is the entry decoded.
-  void add(group_id group, uint64_t position, const frame& entry, const effect& rows, const row_view& disk);
+  void add(group_id group, uint64_t position, const frame& entry, const effect& rows,
+           const row_view& disk);
 
   /// Notes that the rows have come up to `position` by a start or by a copy.
   void skip_to(group_id group, uint64_t position);

@@ -26,7 +26,8 @@ bool is_about_the_node(const request_body& x) {
   if (auto backup = std::get_if<make_backup>(&x))
     return backup->directory.empty();
   return is_one_of<ask_status, ask_cluster, list_workers, ask_figures, follow, stop_following,
-                   ask_steps, renew, compact, change_log, ask_log, ask_operators, ask_secrets, backup_step>(x);
+                   ask_steps, renew, compact, change_log, ask_log, ask_operators, ask_secrets,
+                   backup_step>(x);
 }
 
 } // namespace

@@ -63,8 +63,8 @@ struct peer_frame {
   node_id to{};                            ///< 0: whoever listens.
   uint64_t founded_with = 0;               ///< As in the sender's record::node_identity.
   uint64_t incarnation = 0;                ///< The id of the sender's.
-  uint64_t beat = 0; ///< The highest that has reached the sender; see change_backlog.hpp.
-  uint32_t stamp = 0;                      ///< These two measure the round trip.
+  uint64_t beat = 0;  ///< The highest that has reached the sender; see change_backlog.hpp.
+  uint32_t stamp = 0; ///< These two measure the round trip.
   uint32_t echo = 0;
   std::vector<uint64_t> other_keys{}; ///< Like `cluster`, for the sender's other keys.
 };
@@ -80,7 +80,7 @@ struct shared_setting {
   std::string name;    ///< As on the command line.
   uint64_t digest = 0; ///< Tells values apart. It is 0 if the node lacks the option's feature.
   std::vector<uint64_t> keys{}; ///< The names of a key file's keys. The node writes with the first.
-  shard_set rekeyed{}; ///< The files of these shards need no other key.
+  shard_set rekeyed{};          ///< The files of these shards need no other key.
 
   friend bool operator==(const shared_setting&, const shared_setting&) = default;
 };

@@ -14,7 +14,8 @@ frame encode_effects(std::span<const effect> effects);
 /// that they know it: see Door in peer.capnp.
 frame pack(const frame& entry);
 
-/// Returns the entry for `effects`, packed if it is large, and stamped with `beat` unless that is 0.
+/// Returns the entry for `effects`, packed if it is large, and stamped with `beat` unless that is
+/// 0.
 frame make_entry(std::span<const effect> effects, uint64_t beat);
 
 /// Returns the stamp of an entry; 0 if it has none.

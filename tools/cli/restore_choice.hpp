@@ -20,9 +20,11 @@ CLI::Option* add_restore_choice(CLI::App& to, const std::string& name, Choice& o
     ->check(CLI::IsMember({"copy", "takeover"}));
 }
 
-/// Adds the options `before` and `moment`, whose names begin with `prefix`. `read_moment` parses a time, and returns what is wrong with it.
+/// Adds the options `before` and `moment`, whose names begin with `prefix`. `read_moment` parses a
+/// time, and returns what is wrong with it.
 template <class Time, class Reader>
-void add_restore_moments(CLI::App& to, const std::string& prefix, Time& before, Time& moment, Reader read_moment) {
+void add_restore_moments(CLI::App& to, const std::string& prefix, Time& before, Time& moment,
+                         Reader read_moment) {
   auto add = [&to, read_moment](const std::string& name, Time& out, const std::string& help) {
     auto read = [name, &out, read_moment](const std::string& text) {
       if (auto wrong = read_moment(text, out); !wrong.empty())
@@ -30,8 +32,12 @@ void add_restore_moments(CLI::App& to, const std::string& prefix, Time& before, 
     };
     return to.add_option_function<std::string>(name, read, help)->type_name("TIME");
   };
-  auto newest = add(prefix + "before", before, "Takes the newest backup or shipped moment before this time, as in 2026-12-29T06:00Z");
-  add(prefix + "moment", moment, "Takes this second of a continuous backup, or names the nearest one that works")->excludes(newest);
+  auto newest =
+    add(prefix + "before", before,
+        "Takes the newest backup or shipped moment before this time, as in 2026-12-29T06:00Z");
+  add(prefix + "moment", moment,
+      "Takes this second of a continuous backup, or names the nearest one that works")
+    ->excludes(newest);
 }
 
 } // namespace parley::cli

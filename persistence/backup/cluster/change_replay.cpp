@@ -14,7 +14,8 @@ namespace {
 /// Calls `read` for several indexes at a time, and `use` for one after the other. Stops at the
 /// first error, and leaves its index in `at`.
 template <class Object>
-status read_ahead(size_t count, const std::function<status(size_t, Object&)>& read, const std::function<status(Object&)>& use, size_t& at) {
+status read_ahead(size_t count, const std::function<status(size_t, Object&)>& read,
+                  const std::function<status(Object&)>& use, size_t& at) {
   auto fetch = [&read](size_t index) {
     std::pair<status, Object> result;
     result.first = read(index, result.second);
@@ -59,7 +60,8 @@ status read_changes(const stored_backup& from, const std::string& name, read_pie
 
 } // namespace
 
-status replay_changes(const stored_backup& from, const change_sink& take, files_in_changes& files, const restore_progress& progress) {
+status replay_changes(const stored_backup& from, const change_sink& take, files_in_changes& files,
+                      const restore_progress& progress) {
   std::vector<std::pair<std::string, size_t>> pieces; // Each has the place of its shipment.
   size_t at = 0;
   auto listed = read_ahead<shipment>(
@@ -76,7 +78,8 @@ status replay_changes(const stored_backup& from, const change_sink& take, files_
   if (!listed.ok())
     return from.with_way_around(at, listed);
   auto applied = read_ahead<read_piece>(
-    pieces.size(), [&](size_t i, read_piece& out) { return read_changes(from, pieces[i].first, out); },
+    pieces.size(),
+    [&](size_t i, read_piece& out) { return read_changes(from, pieces[i].first, out); },
     [&](read_piece& x) {
       auto taken = take(x.batch);
       return taken.ok() ? progress(x.bytes) : taken;

@@ -13,7 +13,8 @@ namespace {
 
 class change_uploader {
 public:
-  change_uploader(const change_range& range, const upload_source& from, checked_objects& to, shipment& out)
+  change_uploader(const change_range& range, const upload_source& from, checked_objects& to,
+                  shipment& out)
       : range_(range), from_(from), to_(to), out_(out) {
     // nop
   }
@@ -24,7 +25,10 @@ public:
         add_shard(backlog, {i});
     end_piece();
     for (size_t number = 0; auto& [file, shard] : files_)
-      begin([this, x = new_file{shard, file}, name = range_.prefix + "f" + std::to_string(number++) + "."] { return upload_file(x, name); });
+      begin([this, x = new_file{shard, file},
+             name = range_.prefix + "f" + std::to_string(number++) + "."] {
+        return upload_file(x, name);
+      });
     wait_until_left(0);
     return failure_;
   }
@@ -83,7 +87,10 @@ private:
     auto read = needed_files{x.shard, x.file.id()}.read_page(from_.rows, needed);
     if (!read.ok() || needed.empty() || from_.allow_missing_files)
       return read;
-    return {ec::unknown_file, "the file " + to_hex(x.file.hash_bytes()) + " is missing or damaged; if it is lost for good, give the schedule --allow-missing-files"};
+    return {
+      ec::unknown_file,
+      "the file " + to_hex(x.file.hash_bytes())
+        + " is missing or damaged; if it is lost for good, give the schedule --allow-missing-files"};
   }
 
   void begin(std::function<status()> upload) {
@@ -112,7 +119,8 @@ private:
 
 } // namespace
 
-status upload_changes(const change_backlog& backlog, const change_range& range, const upload_source& from, checked_objects& to, shipment& out) {
+status upload_changes(const change_backlog& backlog, const change_range& range,
+                      const upload_source& from, checked_objects& to, shipment& out) {
   return change_uploader{range, from, to, out}.run(backlog);
 }
 

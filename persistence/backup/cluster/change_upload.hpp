@@ -16,6 +16,7 @@ struct change_range {
 
 /// Uploads the changes and the files that they add, and names both in `out`. Small changes of all
 /// shards share one object. `from.rows` tells whether a missing file has been erased meanwhile.
-status upload_changes(const change_backlog& backlog, const change_range& range, const upload_source& from, checked_objects& to, shipment& out);
+status upload_changes(const change_backlog& backlog, const change_range& range,
+                      const upload_source& from, checked_objects& to, shipment& out);
 
 } // namespace parley

@@ -24,7 +24,8 @@ time_us nearer_to(time_us wanted, time_us one, time_us other) {
   return std::abs(other - wanted) < std::abs(one - wanted) ? other : one;
 }
 
-/// A backup may have changes of any beat up to its own, so only later beats can be restored with it.
+/// A backup may have changes of any beat up to its own, so only later beats can be restored with
+/// it.
 bool is_after(const backup_manifest& backup, beat_moment x) {
   return x.beat > backup.beat && x.time > backup.time;
 }
@@ -45,17 +46,22 @@ status refuse_moment(backup_target& in, time_us wanted) {
   if (!done.ok())
     return done;
   if (spans.empty())
-    return backups.empty() ? status{ec::unknown_file, in.objects().target() + " has no cluster backup"} : backups.back().state;
+    return backups.empty()
+             ? status{ec::unknown_file, in.objects().target() + " has no cluster backup"}
+             : backups.back().state;
   auto nearest = spans.front().from;
   for (auto& x : spans)
     nearest = nearer_to(wanted, nearest, std::clamp(wanted, x.from, x.until));
-  return {ec::unknown_file, in.objects().target() + " has no state of " + in_utc(wanted) + advice_of(nearest)};
+  return {ec::unknown_file,
+          in.objects().target() + " has no state of " + in_utc(wanted) + advice_of(nearest)};
 }
 
-/// Returns true if a shipment up to `limit` continues one that is later than `end`, and is not there.
+/// Returns true if a shipment up to `limit` continues one that is later than `end`, and is not
+/// there.
 bool lacks_shipment(const std::vector<shipment_name>& all, uint64_t end, time_us limit) {
   return std::ranges::any_of(all, [&all, end, limit](const shipment_name& x) {
-    return x.previous > end && x.time <= limit && !std::ranges::binary_search(all, x.previous, {}, &shipment_name::beat);
+    return x.previous > end && x.time <= limit
+           && !std::ranges::binary_search(all, x.previous, {}, &shipment_name::beat);
   });
 }
 
@@ -115,16 +121,19 @@ status stored_backup::with_way_around(size_t index, status damage) const {
   return damage;
 }
 
-status find_spans(backup_target& in, const std::vector<listed_backup>& backups, std::vector<restore_span>& out) {
+status find_spans(backup_target& in, const std::vector<listed_backup>& backups,
+                  std::vector<restore_span>& out) {
   std::map<uint64_t, std::vector<shipment_name>> by_incarnation;
   for (auto& [name, state, backup] : backups) {
     if (!state.ok())
       continue;
     auto [all, is_new] = by_incarnation.try_emplace(backup.incarnation.id);
-    if (auto listed = is_new ? shipments::list(in, all->first, all->second) : status{}; !listed.ok())
+    if (auto listed = is_new ? shipments::list(in, all->first, all->second) : status{};
+        !listed.ok())
       return listed;
     auto span = span_of(backup, shipments::chain_after(backup, all->second));
-    if (!out.empty() && out.back().incarnation == span.incarnation && out.back().from <= span.from && span.from <= out.back().until + one_second)
+    if (!out.empty() && out.back().incarnation == span.incarnation && out.back().from <= span.from
+        && span.from <= out.back().until + one_second)
       out.back().until = span.until;
     else
       out.push_back(span);
@@ -132,7 +141,8 @@ status find_spans(backup_target& in, const std::vector<listed_backup>& backups, 
   return {};
 }
 
-status choose_restore(const restore_wish& wish, stored_backup& out, std::vector<std::string>& skipped) {
+status choose_restore(const restore_wish& wish, stored_backup& out,
+                      std::vector<std::string>& skipped) {
   auto& backup = out.manifest;
   auto before = wish.at != 0 ? second_of(wish.at) + one_second : wish.before;
   auto done = out.target.read_newest(before, backup, skipped);
@@ -149,8 +159,10 @@ status choose_restore(const restore_wish& wish, stored_backup& out, std::vector<
   auto limit = before != 0 ? second_of(before - 1) : INT64_MAX;
   if (limit > span.until && wish.at != 0)
     return refuse_moment(out.target, wish.at);
-  if (limit > span.until && lacks_shipment(all, out.changes.empty() ? backup.after : out.changes.back().beat, limit))
-    return {ec::unknown_file, "an object in " + out.target.objects().target() + "/shipments is missing" + advice_of(span.until)};
+  if (limit > span.until
+      && lacks_shipment(all, out.changes.empty() ? backup.after : out.changes.back().beat, limit))
+    return {ec::unknown_file, "an object in " + out.target.objects().target()
+                                + "/shipments is missing" + advice_of(span.until)};
   return end_at(limit, wish.ragged, out);
 }
 

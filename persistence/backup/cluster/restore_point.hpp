@@ -27,7 +27,8 @@ struct restore_wish {
   time_us before = 0; ///< The newest moment before this, however long before.
   time_us at = 0;     ///< This second, which must lie in a span.
 
-  /// Takes all that was shipped of each shard, and sets their positions. They need not fit together.
+  /// Takes all that was shipped of each shard, and sets their positions. They need not fit
+  /// together.
   bool ragged = false;
 };
 
@@ -39,11 +40,13 @@ struct restore_span {
 };
 
 /// Finds the spans that begin at these backups, oldest first. It reads only the names of shipments.
-status find_spans(backup_target& in, const std::vector<listed_backup>& backups, std::vector<restore_span>& out);
+status find_spans(backup_target& in, const std::vector<listed_backup>& backups,
+                  std::vector<restore_span>& out);
 
 /// Fills in `out`, or returns an error that names the nearest moment that can be restored. Adds the
 /// errors of later backups whose manifests are damaged to `skipped`.
-status choose_restore(const restore_wish& wish, stored_backup& out, std::vector<std::string>& skipped);
+status choose_restore(const restore_wish& wish, stored_backup& out,
+                      std::vector<std::string>& skipped);
 
 /// Returns true if an object is damaged or missing, or has another key.
 bool is_damage_in_backup(const status& x);

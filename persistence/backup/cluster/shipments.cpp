@@ -32,11 +32,13 @@ bool take_number(std::string_view& text, auto& out) {
 } // namespace
 
 std::string shipment_name::path() const {
-  return std::string{shipments::folder} + digits_of(incarnation) + "-" + digits_of(beat) + "-" + digits_of(previous) + "-" + digits_of(static_cast<uint64_t>(time));
+  return std::string{shipments::folder} + digits_of(incarnation) + "-" + digits_of(beat) + "-"
+         + digits_of(previous) + "-" + digits_of(static_cast<uint64_t>(time));
 }
 
 std::string shipment_name::prefix_of(node_id node) const {
-  return std::string{shipments::changes_folder} + digits_of(incarnation) + "-" + digits_of(beat) + "." + std::to_string(node.value) + ".";
+  return std::string{shipments::changes_folder} + digits_of(incarnation) + "-" + digits_of(beat)
+         + "." + std::to_string(node.value) + ".";
 }
 
 std::optional<shipment_name> shipment_name::parse(const std::string& path) {
@@ -44,7 +46,8 @@ std::optional<shipment_name> shipment_name::parse(const std::string& path) {
   shipment_name x;
   auto is_valid = take_number(rest, x.incarnation) && take_number(rest, x.beat);
   if (is_valid && path.starts_with(shipments::folder))
-    is_valid = take_number(rest, x.previous) && take_number(rest, x.time) && x.path() == path && x.previous < x.beat;
+    is_valid = take_number(rest, x.previous) && take_number(rest, x.time) && x.path() == path
+               && x.previous < x.beat;
   return is_valid ? std::optional{x} : std::nullopt;
 }
 
@@ -63,15 +66,19 @@ status shipments::read(backup_target& in, const shipment_name& name, shipment& o
   if (auto found = in.objects().get(name.path(), bytes); !found.ok())
     return found;
   auto x = decode_shipment(frame{bytes}.bytes());
-  if (!x || x->positions.size() != shard_count || x->moments.empty() || x->moments.back().beat != name.beat)
+  if (!x || x->positions.size() != shard_count || x->moments.empty()
+      || x->moments.back().beat != name.beat)
     return in.objects().damaged(name.path());
   if (x->format > record::format_version)
-    return {ec::version, in.objects().target() + " has changes of disk format " + std::to_string(x->format) + "; this program knows " + std::to_string(record::format_version)};
+    return {ec::version, in.objects().target() + " has changes of disk format "
+                           + std::to_string(x->format) + "; this program knows "
+                           + std::to_string(record::format_version)};
   out = *std::move(x);
   return {};
 }
 
-std::vector<shipment_name> shipments::chain_after(const backup_manifest& backup, const std::vector<shipment_name>& all) {
+std::vector<shipment_name> shipments::chain_after(const backup_manifest& backup,
+                                                  const std::vector<shipment_name>& all) {
   std::unordered_map<uint64_t, shipment_name> reached;
   auto newest = backup.after;
   for (auto& x : all)

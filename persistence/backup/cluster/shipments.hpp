@@ -27,8 +27,8 @@ constexpr uint64_t first_beat_of(uint64_t term) noexcept {
   return term << 32;
 }
 
-/// The objects of continuous backup. DO NOT CHANGE their names; the parts before NODE, and all parts
-/// of a shipment's name, are 16 hexadecimal digits:
+/// The objects of continuous backup. DO NOT CHANGE their names; the parts before NODE, and all
+/// parts of a shipment's name, are 16 hexadecimal digits:
 ///
 ///   shipments/INCARNATION-BEAT-PREVIOUS-TIME    a shipment
 ///   changes/INCARNATION-BEAT.NODE.pNUMBER       a backup_piece with stamped entries
@@ -45,7 +45,8 @@ status read(backup_target& in, const shipment_name& name, shipment& out);
 
 /// Returns the shipments that follow a backup without a gap, up to the newest one. Two leaders may
 /// have continued one shipment, and then the later one counts.
-std::vector<shipment_name> chain_after(const backup_manifest& backup, const std::vector<shipment_name>& all);
+std::vector<shipment_name> chain_after(const backup_manifest& backup,
+                                       const std::vector<shipment_name>& all);
 
 } // namespace shipments
 

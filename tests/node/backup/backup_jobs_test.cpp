@@ -102,7 +102,8 @@ BOOST_FIXTURE_TEST_CASE(neither_another_target_nor_a_wrong_clock_holds_a_backup_
   BOOST_TEST(due(1min) == "create");
 }
 
-BOOST_FIXTURE_TEST_CASE(an_extra_backup_waits_only_for_its_own_failure_and_puts_off_no_other, hourly) {
+BOOST_FIXTURE_TEST_CASE(an_extra_backup_waits_only_for_its_own_failure_and_puts_off_no_other,
+                        hourly) {
   known.backup_failure.time = at(10min);
   BOOST_TEST(is_extra_backup_due(known, at(11min), at(11min)));
   BOOST_TEST(!is_extra_backup_due(known, at(9min), at(11min)));

@@ -236,8 +236,9 @@ void add_backup_commands(CLI::App& to, options& out) {
     auto run = [words, of_node, of_cluster](const options& how) {
       if (names_cluster_backups(*words))
         return of_cluster(how, *words);
-      return words->before != 0 || words->moment != 0 ? fail(bad_usage, "backups of one node have numbers: give --number")
-                                : of_node(how, *words);
+      return words->before != 0 || words->moment != 0
+               ? fail(bad_usage, "backups of one node have numbers: give --number")
+               : of_node(how, *words);
     };
     auto command = backup->add_subcommand(name, help)->fallthrough();
     command->callback([&out, run] { out.job = run; });
@@ -252,7 +253,8 @@ void add_backup_commands(CLI::App& to, options& out) {
   auto scheduled = add("schedule", "Has the cluster back itself up from now on",
                        schedule_cluster_backups, schedule_cluster_backups);
   add_time(*scheduled, "--every", words->every, "The time between two backups, as in 6h");
-  scheduled->add_flag("--continuous", words->continuous, "Also ships all changes within seconds, so that any moment can be restored");
+  scheduled->add_flag("--continuous", words->continuous,
+                      "Also ships all changes within seconds, so that any moment can be restored");
   scheduled->add_flag("--off", words->off, "Ends the schedule; the backups stay");
   add_plan_options(*scheduled, *words);
   add_target_options(*add("list", "Shows what there is; without TARGET as the cluster knows it",

@@ -45,7 +45,8 @@ std::string target_in(const backup_words& words) {
 }
 
 backup_plan plan_in(const backup_words& words) {
-  return {target_in(words), words.every, words.keep, words.rate << 20, words.allow_missing_files, words.continuous};
+  return {target_in(words),          words.every,     words.keep, words.rate << 20,
+          words.allow_missing_files, words.continuous};
 }
 
 int show_facts(const options& how, const facts& x) {
@@ -108,7 +109,10 @@ fact spans_in(backup_target& target, const std::vector<listed_backup>& backups) 
   or_fail(find_spans(target, backups, spans));
   facts rows;
   for (auto at = spans.rbegin(); at != spans.rend(); ++at)
-    rows.push_back({"from", fact::moment{at->from}, {{"until", fact::moment{at->until}}, {"incarnation", in_hex(at->incarnation)}}});
+    rows.push_back(
+      {"from",
+       fact::moment{at->from},
+       {{"until", fact::moment{at->until}}, {"incarnation", in_hex(at->incarnation)}}});
   return {"spans", fact::list{spans.size()}, std::move(rows)};
 }
 
@@ -204,7 +208,8 @@ int list_cluster_backups(const options& how, const backup_words& words) {
 
 int verify_cluster_backup(const options& how, const backup_words& words) {
   if (words.directory.empty() && (words.before != 0 || words.moment != 0))
-    return fail(bad_usage, std::string{words.before != 0 ? "--before" : "--moment"} + " needs a TARGET: a node verifies the newest backup");
+    return fail(bad_usage, std::string{words.before != 0 ? "--before" : "--moment"}
+                             + " needs a TARGET: a node verifies the newest backup");
   if (words.directory.empty())
     return run_on_node(how, admin::cluster_backup::verb::verify, words);
   auto target = open_target(words);

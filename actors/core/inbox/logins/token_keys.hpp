@@ -51,7 +51,8 @@ struct token_keys {
   /// Returns the key to sign with.
   std::string bind(std::string_view own) const {
     auto all = signers.load();
-    return signs_unbound ? std::string{own} : derive_secret(all ? all->front().secret : secret, own);
+    return signs_unbound ? std::string{own}
+                         : derive_secret(all ? all->front().secret : secret, own);
   }
 
   /// Returns true if `is_signed_with` holds for a key that is valid now.

@@ -59,7 +59,10 @@ struct counting_node {
     shipment_name name{0, beat, std::exchange(shipped, beat), now()};
     auto after = next.positions;
     next.positions[0] = backlog.last({0});
-    BOOST_REQUIRE(upload_changes(backlog, {shard_set{1}, after, next.positions, name.prefix_of({1})}, source, target->objects(), next).ok());
+    BOOST_REQUIRE(upload_changes(backlog,
+                                 {shard_set{1}, after, next.positions, name.prefix_of({1})}, source,
+                                 target->objects(), next)
+                    .ok());
     BOOST_REQUIRE(target->objects().put(name.path(), encode(next).bytes()).ok());
     backlog.drop({0}, next.positions[0]);
     backlog.tidy();
@@ -68,7 +71,11 @@ struct counting_node {
   }
 
   void back_up(bool is_extra = false) {
-    backup_manifest x{.format = record::format_version, .time = now() + second / 2, .after = shipped, .beat = backlog.beat(), .extra = is_extra};
+    backup_manifest x{.format = record::format_version,
+                      .time = now() + second / 2,
+                      .after = shipped,
+                      .beat = backlog.beat(),
+                      .extra = is_extra};
     for (uint8_t i = 0; i < shard_count; ++i)
       BOOST_REQUIRE(upload_shard(source, {i}, *target, x.shards.emplace_back()).ok());
     BOOST_REQUIRE(target->write(x).ok());
@@ -82,7 +89,8 @@ struct counting_node {
     auto done = choose_restore({.at = seconds * second}, from, skipped);
     if (done.ok())
       done = load_shards(from, shard_set{}.set(5), restored, {}, [](uint64_t) { return status{}; });
-    return done.ok() ? std::to_string(last_number(restored, keys::with_prefix(counter))) : done.text.substr(done.text.rfind('T') + 1);
+    return done.ok() ? std::to_string(last_number(restored, keys::with_prefix(counter)))
+                     : done.text.substr(done.text.rfind('T') + 1);
   }
 };
 
@@ -90,7 +98,8 @@ struct counting_node {
 
 BOOST_AUTO_TEST_CASE(names_of_shipments_do_not_change) {
   shipment_name name{0xab, 0x100000002, 0x100000001, 0x10};
-  BOOST_TEST(name.path() == "shipments/00000000000000ab-0000000100000002-0000000100000001-0000000000000010");
+  BOOST_TEST(name.path()
+             == "shipments/00000000000000ab-0000000100000002-0000000100000001-0000000000000010");
   BOOST_TEST(name.prefix_of({7}) == "changes/00000000000000ab-0000000100000002.7.");
   BOOST_TEST(shipment_name::parse(name.path()).value().previous == name.previous);
   BOOST_TEST(!shipment_name::parse(name.path() + ".copy"));
@@ -119,7 +128,8 @@ BOOST_FIXTURE_TEST_CASE(each_second_has_all_earlier_changes_and_no_later_one, co
   BOOST_TEST(count_at(10) == "00:00:09Z");
 }
 
-BOOST_FIXTURE_TEST_CASE(the_way_around_damage_is_the_shipment_before_or_the_next_backup, counting_node) {
+BOOST_FIXTURE_TEST_CASE(the_way_around_damage_is_the_shipment_before_or_the_next_backup,
+                        counting_node) {
   back_up();
   ship_at(3);
   std::filesystem::resize_file(dir.path() / (ship_at(6).prefix_of({1}) + "p0"), 9);
@@ -134,13 +144,15 @@ BOOST_FIXTURE_TEST_CASE(the_way_around_damage_is_the_shipment_before_or_the_next
 }
 
 BOOST_AUTO_TEST_CASE(of_two_shipments_that_continue_the_same_one_the_later_counts) {
-  auto chain = shipments::chain_after({.after = 1}, {{0, 1, 0}, {0, 2, 1}, {0, 3, 1}, {0, 4, 3}, {0, 5, 0}, {0, 6, 5}});
+  auto chain = shipments::chain_after(
+    {.after = 1}, {{0, 1, 0}, {0, 2, 1}, {0, 3, 1}, {0, 4, 3}, {0, 5, 0}, {0, 6, 5}});
   BOOST_REQUIRE(chain.size() == 2u);
   BOOST_TEST(chain.front().beat == 3u);
   BOOST_TEST(chain.back().beat == 4u);
 }
 
-BOOST_FIXTURE_TEST_CASE(changes_go_with_the_last_backup_before_them_and_extra_ones_do_not_count, counting_node) {
+BOOST_FIXTURE_TEST_CASE(changes_go_with_the_last_backup_before_them_and_extra_ones_do_not_count,
+                        counting_node) {
   back_up();
   auto old = dir.path() / (ship_at(3).prefix_of({1}) + "p0");
   ship_at(5);
