@@ -7,8 +7,9 @@
 #include "schema/limits/operators.hpp"
 #include "schema/limits/secrets.hpp"
 
-#include <algorithm>
 #include <caf/scoped_actor.hpp>
+
+#include <algorithm>
 #include <utility>
 
 namespace parley {

@@ -26,7 +26,7 @@ watched_keys::watched_keys(std::string option, std::filesystem::path file, share
     : option_(std::move(option)), file_(std::move(file)), used_(std::move(used)),
       listed_(used_.get()), last_read_(listed_) {
   auto keys = listed_;
-  std::ranges::stable_partition(keys, [&wrote_with](const std::string& x) {
+  std::stable_partition(keys.begin(), keys.end(), [&wrote_with](const std::string& x) {
     return std::ranges::count(wrote_with, key_name(x)) != 0;
   });
   used_.set(std::move(keys));

@@ -34,7 +34,8 @@ controller::controller(const node_self& as, writer_id keeper,
 
 // -- the map of this node ---------------------------------------------------------------
 
-void controller::adopt(std::shared_ptr<const cluster_map> map, time now, controller_actions& out) {
+void controller::adopt(const std::shared_ptr<const cluster_map>& map, time now,
+                       controller_actions& out) {
   if (map->epoch <= map_->epoch)
     return;
   if (map->was_removed(as_.node)) {
@@ -204,7 +205,7 @@ void controller::step(const committed& x, writer_id fresh, time now, controller_
     return;
   auto next = std::exchange(next_, nullptr);
   if (x.code == ec::none) {
-    adopt(std::move(next), now, out);
+    adopt(next, now, out);
     end_first({}, out);
   } else {
     writer_ = fresh;

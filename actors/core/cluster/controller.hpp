@@ -102,7 +102,7 @@ private:
     change_ticket ticket = 0;
   };
 
-  void adopt(std::shared_ptr<const cluster_map> map, time now, controller_actions& out);
+  void adopt(const std::shared_ptr<const cluster_map>& map, time now, controller_actions& out);
   void keep(const cluster_map& map, controller_actions& out);
   void keep(effect&& what, controller_actions& out);
   void note_disks(controller_actions& out);

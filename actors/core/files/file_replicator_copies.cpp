@@ -182,11 +182,11 @@ std::vector<node_id> file_replicator::who_may_have(shard_id home) const {
   auto nodes = places_.others();
   auto voters = places_.voters(home);
   auto leader = places_.leader(home);
-  std::ranges::stable_partition(nodes,
-                                [&](node_id x) { return std::ranges::count(voters, x) != 0; });
-  std::ranges::stable_partition(nodes, [&](node_id x) { return x == leader; });
-  std::ranges::stable_partition(
-    nodes, [this](node_id x) { return places_.state_of(x) == source_state::up; });
+  std::stable_partition(nodes.begin(), nodes.end(),
+                        [&](node_id x) { return std::ranges::count(voters, x) != 0; });
+  std::stable_partition(nodes.begin(), nodes.end(), [&](node_id x) { return x == leader; });
+  std::stable_partition(nodes.begin(), nodes.end(),
+                        [this](node_id x) { return places_.state_of(x) == source_state::up; });
   std::reverse(nodes.begin(), nodes.end()); // They are taken from the end.
   return nodes;
 }

@@ -4,6 +4,7 @@
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/app_ids.hpp"
+#include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/app_data.hpp"
 #include "schema/limits/apps.hpp"

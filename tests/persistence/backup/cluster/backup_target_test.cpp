@@ -200,10 +200,9 @@ BOOST_FIXTURE_TEST_CASE(a_successor_spares_the_originals_backups_for_a_day, shar
 }
 
 BOOST_FIXTURE_TEST_CASE(a_kept_backup_stays_whole_while_its_key_is_away, shard_with_backups) {
-  auto use = [this](key_list keys) {
+  auto use = [this](const key_list& keys) {
     BOOST_REQUIRE(
-      backup_target::open({dir.path().string(), {}, shared_keys{std::move(keys)}}, {}, target)
-        .ok());
+      backup_target::open({dir.path().string(), {}, shared_keys{keys}}, {}, target).ok());
   };
   const std::string older(32, 'o');
   const std::string newer(32, 'n');
