@@ -638,7 +638,8 @@ BOOST_FIXTURE_TEST_CASE(a_leader_settles_only_with_what_it_has_proposed_and_foll
   leading.core->add(std::move(x), out);
   leading.core->flush(now, out);
   leading.core->settle(1, now, out);
-  replica_actions slow_disk{.appends = std::exchange(out.appends, {})};
+  replica_actions slow_disk;
+  slow_disk.appends.swap(out.appends);
   carry_out(leader(), std::move(out));
   run(2 * step);
   BOOST_TEST(!leading.loads.contains(1));
