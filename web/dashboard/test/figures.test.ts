@@ -84,6 +84,7 @@ test("each alert fires in the page for its own trouble, and for no other", () =>
     ParleyBackupOld: firing({ parley_backup_last_timestamp_seconds: now / 1e6 - 3 * 86_400 }),
     ParleyBackupNotVerified: firing({ parley_backup_verify_failed: 1 }),
     ParleyBackupFailed: firing({ parley_backup_failed: 1 }),
+    ParleyBackupLags: firing({ parley_backup_lag_seconds: 61 }),
     ParleyRestoreUndecided: firing({ parley_restore_undecided: 1 }),
     ParleySettingsDiffer: firing({ parley_settings_differ: 1 }),
     ParleyUploadsRefused: firing({ parley_uploads_refused: 1 }),
