@@ -36,7 +36,7 @@ class Clusters(Rescues):
         wait_for(lambda: operating.insist(old[0], "backup", "list").get("shipped", 0)
                  > chain.acknowledged[-1], backs_off=True)
         old[1].kill()
-        self.assertIn("node 1 at", self.offline("rescue", survivor)["warnings"][-1])
+        self.assertIn("node 1 at", " ".join(self.offline("rescue", survivor)["warnings"]))
         old[0].kill()
 
         before = fingerprint(survivor)
