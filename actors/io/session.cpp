@@ -291,14 +291,9 @@ std::string_view session_state::user() const {
 
 void session_state::audit(const core::login_attempts::line& x) {
   auto& actor = core->who().actor;
-  auto by = actor.empty() ? std::string{user()} : actor;
-  auto outcome = x.outcome == ec::none ? "done" : name_of(x.outcome);
-  if (x.tenant.empty())
-    parley::audit("event={} user={} by={} from={} session={} outcome={}", x.what, x.user, by,
-                  from(), id_.value, outcome);
-  else
-    parley::audit("event={} user={} by={} from={} session={} outcome={} tenant={}", x.what, x.user,
-                  by, from(), id_.value, outcome, x.tenant);
+  parley::audit("event={} user={} by={} from={} session={} outcome={}", x.what, x.user,
+                actor.empty() ? user() : std::string_view{actor}, from(), id_.value,
+                x.outcome == ec::none ? "done" : name_of(x.outcome));
 }
 
 bool session_state::traces() const {

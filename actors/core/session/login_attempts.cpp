@@ -58,10 +58,6 @@ void login_attempts::watch(const origin& who, const request& x) {
   auto subject = named_user(x.body);
   auto user = subject.empty() ? who.name : *normalize_name(subject);
   watched_.push_back({x.number, what, std::move(user), tries_password(x.body)});
-  if (auto changed = std::get_if<wire::put_tenant>(&x.body))
-    watched_.back().tenant = changed->tenant;
-  if (auto deleted = std::get_if<wire::delete_tenant>(&x.body))
-    watched_.back().tenant = deleted->tenant;
 }
 
 std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number, ec outcome,
@@ -82,7 +78,7 @@ std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number
   auto deletes = outcome == ec::none && (x.what == "close-account" || x.what == "delete-tenant");
   if (not_now || comes_back || !(comes_in || deletes || from.told.take(told_rate, now)))
     return std::nullopt;
-  return line{x.what, std::move(x.user), outcome, std::move(x.tenant)};
+  return line{x.what, std::move(x.user), outcome};
 }
 
 } // namespace parley::core

@@ -24,7 +24,6 @@ public:
     std::string_view what;
     std::string user; ///< Whom it is about.
     ec outcome = ec::none;
-    std::string tenant{}; ///< The one that is changed or deleted.
   };
 
   login_attempts(session_commons& node, address_limits::entry* from) : node_(node), from_(from) {
@@ -60,7 +59,6 @@ private:
     std::string_view what;
     std::string user;
     bool password; ///< Holds one, which may be wrong.
-    std::string tenant{};
   };
 
   session_commons& node_;
