@@ -18,6 +18,8 @@ export class FallbackStore
   readonly copy = memory();
   #real: Promise<Store>;
   #lacking = optionalTables;
+  /** For each running read, the changes since it began. Its rows must not undo them in the copy. */
+  #reads = new Set<Change[]>();
 
   constructor(open: () => Store) {
     super();
@@ -33,11 +35,22 @@ export class FallbackStore
   }
 
   async read<T extends Table>(table: T, prefix?: string): Promise<Rows[T][]> {
+    const meanwhile: Change[] = [];
+    this.#reads.add(meanwhile);
     const rows = await this.#attempt(store => (this.#has(table) ? store : this.copy).read(table, prefix));
-    if (rows && this.#has(table) && ["identity", "cursors", "outbox", "sealed_outbox", "uploads"].includes(table))
-      void this.copy.save([[table],
-        ...rows.map(row => [table, (row as Entry).key ?? (row as Rows["cursors"])[0] ?? "me", row])] as Change[]);
-    return rows ?? this.copy.read(table, prefix);
+    this.#reads.delete(meanwhile);
+    const isCopied = this.#has(table) && ["identity", "cursors", "outbox", "sealed_outbox", "uploads"].includes(table);
+    if (rows && isCopied) // A store that has failed meanwhile may have been emptied.
+      void this.copy.save([...this.failed ? [] : [[table]],
+        ...rows.map(row => [table, (row as Entry).key ?? (row as Rows["cursors"])[0] ?? "me", row]),
+        ...meanwhile.filter(([x]) => x === table)] as Change[]);
+    return !rows || (isCopied && this.failed) ? this.copy.read(table, prefix) : rows;
+  }
+
+  /** Takes changes that any tab has saved. */
+  saveToCopy(changes: Change[]): void {
+    void this.copy.save(changes);
+    this.#reads.forEach(meanwhile => changes.forEach(x => meanwhile.push(x)));
   }
 
   async save(changes: Change[], fence?: string): Promise<boolean> {
@@ -45,7 +58,7 @@ export class FallbackStore
       return false;
     const copied = changes.filter(([table]) =>
       table !== "keys" && (this.failed || (this.#has(table) && !cacheTables.includes(table))));
-    void this.copy.save(copied);
+    this.saveToCopy(copied);
     this.emit("saved", copied);
     return true;
   }
@@ -58,7 +71,7 @@ export class FallbackStore
   /** Deletes the user's data, also from a store that has failed. */
   async clear(): Promise<void> {
     for (const tables of [[...userTables, ...optionalTables], sealingTables]) { // An app's store may lack the last.
-      void this.copy.save(clearing(tables));
+      this.saveToCopy(clearing(tables));
       await this.#real.then(store => this.#saveTo(store, clearing(tables))).catch(ignore);
     }
   }

@@ -201,7 +201,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
     } else if (kind === "answer") {
       this.#requests.answer(body);
     } else if (kind === "saved") {
-      void this.#store.copy.save(body);
+      this.#store.saveToCopy(body);
     } else if (kind === "outbox") {
       void this.#device?.sender.load();
     } else if (kind === "wake") {
