@@ -4,7 +4,7 @@ set -eu
 cd "$(dirname "$0")"
 web=$(realpath ../../web)
 status=0
-"$web/node_modules/.bin/tsc" -p . || status=1
+"$web/test/tsc.sh" -p . || status=1
 "$web/node_modules/.bin/eslint" --config "$web/eslint.config.js" \
   --parser-options "project:$PWD/tsconfig.json" . || status=1
 exit $status

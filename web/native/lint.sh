@@ -2,5 +2,5 @@
 # Runs the type checker and the linter of web/ on the screens. They need the types that install.sh installs.
 set -eu
 cd "$(dirname "$0")/.."
-node_modules/.bin/tsc -p native/tsconfig.screens.json
+test/tsc.sh -p native/tsconfig.screens.json
 node_modules/.bin/eslint native

@@ -13,8 +13,8 @@ const disabledFeatures = [
   "Translate", "AutoDeElevate", "RenderDocument",
 ];
 
-const launchOptions = () => ({
-  executablePath: process.env.CHROMIUM ?? execSync("command -v chromium", { encoding: "utf8" }).trim(),
+const launchOptions = (program: string) => ({
+  executablePath: process.env.CHROMIUM ?? execSync(`command -v ${program}`, { encoding: "utf8" }).trim(),
   // Tests need this machine only.
   args: ["--disable-gpu", "--disable-quic", `--disable-features=${disabledFeatures.join()}`,
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
@@ -32,13 +32,14 @@ function openFirefox(): Promise<Browser> {
   });
 }
 
+/** The headless shell has the same engine, but draws no windows around its pages, which saves much CPU. */
 export function openBrowser(): Promise<Browser> {
-  return inFirefox ? openFirefox() : chromium.launch(launchOptions());
+  return inFirefox ? openFirefox() : chromium.launch(launchOptions("chromium-headless-shell"));
 }
 
-/** A browser that keeps its data in a folder. The contexts of `openBrowser` keep theirs in memory. */
+/** A whole browser, which keeps its data in a folder. The contexts of `openBrowser` keep theirs in memory. */
 export function openProfile(folder: string): Promise<BrowserContext> {
-  return chromium.launchPersistentContext(folder, { ...launchOptions(), locale: "en-GB" });
+  return chromium.launchPersistentContext(folder, { ...launchOptions("chromium"), locale: "en-GB" });
 }
 
 export interface WithBuckets {

@@ -25,7 +25,8 @@ inputs_of() {
   projects_in .
   printf '%s\n' eslint.config.js package-lock.json test/check.sh
   find "$cache/$1" -name '*.info' -exec node -e 'for (const info of process.argv.slice(1))
-    for (const file of JSON.parse(fs.readFileSync(info)).fileNames) console.log(path.join(info, "..", file))' {} +
+    for (const file of JSON.parse(fs.readFileSync(info)).fileNames)
+      if (!file.startsWith("lib.")) console.log(path.join(info, "..", file))' {} +
 }
 
 hash_of() {
@@ -39,7 +40,7 @@ check() {
   touch "$cache/$1/begun"
   failed=0
   for project in $(projects_in "$1"); do
-    tsc -p "$project" --incremental --tsBuildInfoFile "$cache/$project.info" || failed=1
+    test/tsc.sh -p "$project" --incremental --tsBuildInfoFile "$cache/$project.info" || failed=1
   done
   eslint "$1" || failed=1
   # shellcheck disable=SC2046 # The names of the files have no blanks.

@@ -163,7 +163,7 @@ suite("the package", () => node.close().then(() => rmSync(cwd, { recursive: true
       }`;
     for (const name of ["main.mts", "main.cts"])
       writeFileSync(join(cwd, name), program);
-    run(resolve("node_modules/.bin/tsc"), "--strict", "--skipDefaultLibCheck", "--module", "node16",
+    run(resolve("node_modules/typescript/bin/tsc"), "--strict", "--skipDefaultLibCheck", "--module", "node16",
       "main.mts", "main.cts");
     const seqs = (name: string) => run(process.execPath, name).trim().split("\n").sort().join();
     assert.deepEqual([seqs("main.mjs"), seqs("main.cjs")], ["1,2,3", "4,5,6"]);

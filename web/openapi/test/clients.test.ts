@@ -29,7 +29,7 @@ suite("generated clients", () => undefined, () => {
   before(() => void run("openapi/test/generate.sh"));
 
   it("TypeScript: the types and the tour pass tsc --strict", () =>
-    void run("node_modules/.bin/tsc", ["--strict", "-p", "openapi"]));
+    void run("test/tsc.sh", ["--strict", "-p", "openapi"]));
 
   it("TypeScript: the tour runs", async () => {
     const bundle = "../build/openapi/tour.mjs";
