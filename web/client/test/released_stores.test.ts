@@ -101,6 +101,7 @@ suite("release 0.3.0", () => Promise.all([browser.close(), node.remove(), rm(fol
     await shows(view, ["unsent", "read this", "old"]);
     await page.evaluate(() => tab.setVisible(true));
     await shows(view, ["unsent", "read this", "old", "file"]);
+    await becomes(() => page.evaluate(() => tab.chat.outbox.entries.size), 0); // Bob may get it before the answer.
 
     proxy.goDown();
     await page.evaluate(() => (tab.peer.sendFile(new File(["words"], "never")).catch(String), tab.chat.saved()));
