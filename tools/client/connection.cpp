@@ -11,6 +11,8 @@
 #include <cstring>
 #include <vector>
 
+#include <netinet/tcp.h>
+
 namespace parley::client {
 
 namespace {
@@ -23,6 +25,11 @@ constexpr size_t sealed_bytes = 64 << 10;
 
 /// Reads from one connection before the others have their turn.
 constexpr int reads_per_turn = 4;
+
+/// A host that has acknowledged no written byte for this long is gone, as after a power cut. A slow
+/// link or a busy node still acknowledges bytes, so this can be far shorter than the wait for a
+/// pong.
+constexpr unsigned unacknowledged_ms = 10'000;
 
 core::websocket_parsers& websocket_parsers() {
   static thread_local core::websocket_parsers parsers{core::websocket_side::client};
@@ -86,6 +93,8 @@ void connection::connected() {
     return;
   asio::error_code error;
   socket_.set_option(asio::ip::tcp::no_delay{true}, error);
+  setsockopt(socket_.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &unacknowledged_ms,
+             sizeof unacknowledged_ms);
   socket_.non_blocking(true, error);
   if (error)
     return fail(error.message());
