@@ -121,4 +121,13 @@ status check_format(const row_view& rows, const fs::path& dir, bool& marked) {
   return {};
 }
 
+std::vector<std::filesystem::path> contents_of(const std::filesystem::path& dir) {
+  std::vector<std::filesystem::path> result;
+  std::error_code ignored;
+  for (auto& x : std::filesystem::directory_iterator{dir, ignored})
+    if (x.path().filename() != "lost+found")
+      result.push_back(x.path());
+  return result;
+}
+
 } // namespace parley

@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace parley {
 
@@ -39,5 +40,8 @@ status damaged_directory(const std::filesystem::path& dir, const std::string& wh
 /// Refuses rows in a format that this program does not know. `marked`: they say which one
 /// they have.
 status check_format(const row_view& rows, const std::filesystem::path& dir, bool& marked);
+
+/// Lists a directory without `lost+found`, which even an empty volume has.
+std::vector<std::filesystem::path> contents_of(const std::filesystem::path& dir);
 
 } // namespace parley

@@ -1,5 +1,6 @@
 #include "persistence/backup/cluster/pruning.hpp"
 
+#include "persistence/backup/cluster/restore_point.hpp"
 #include "persistence/backup/cluster/shipments.hpp"
 #include "persistence/objects/file_parts.hpp"
 #include "schema/limits/backups.hpp"
@@ -38,16 +39,12 @@ public:
         done = remove_shipped(folder);
     status damage;
     for (uint8_t i = 0; done.ok() && !remaining_.empty() && i < shard_count; ++i)
-      if (done = remove_objects({i}); is_damage(done))
+      if (done = remove_objects({i}); is_damage_in_backup(done))
         damage = std::exchange(done, {});
     return done.ok() ? damage : done;
   }
 
 private:
-  static bool is_damage(const status& x) {
-    return x.code == ec::file_damaged || x.code == ec::unknown_file || x.code == ec::forbidden;
-  }
-
   status forget_dropped(std::vector<listed_backup>& all) {
     constexpr std::chrono::microseconds stays = limits::backup_dropped_for;
     auto oldest =

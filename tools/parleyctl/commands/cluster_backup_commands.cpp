@@ -145,15 +145,6 @@ status restore_into(const std::filesystem::path& dir, const stored_backup& from,
   return done.ok() ? rows->write({&ending, 1}) : done;
 }
 
-std::vector<std::filesystem::path> contents_of(const std::filesystem::path& dir) {
-  std::vector<std::filesystem::path> result;
-  std::error_code ignored;
-  for (auto& x : std::filesystem::directory_iterator{dir, ignored})
-    if (x.path().filename() != "lost+found")
-      result.push_back(x.path());
-  return result;
-}
-
 } // namespace
 
 bool names_cluster_backups(const backup_words& words) {

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/rescue/rescue_job.hpp"
 
 #include "persistence/backup/restored_state.hpp"
+#include "persistence/data_directory.hpp"
 #include "persistence/data_key.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
@@ -30,17 +31,8 @@ object_place place_of(const std::string& name, const std::string& key_file, cons
   return {is_s3(name) ? name : fs::absolute(name).lexically_normal().string(), s3, opening};
 }
 
-std::vector<fs::path> entries_of(const fs::path& dir) {
-  std::vector<fs::path> result;
-  std::error_code ignored;
-  for (auto& x : fs::directory_iterator{dir, ignored})
-    if (x.path().filename() != "lost+found")
-      result.push_back(x.path());
-  return result;
-}
-
 void check_destination(const rescue_words& words) {
-  if (!entries_of(words.into).empty())
+  if (!contents_of(words.into).empty())
     throw command_failed{failed, words.into + " is not empty; give an empty directory"};
   std::error_code ignored;
   for (auto& dir : words.survivors)
@@ -151,7 +143,7 @@ int follow(const options& how, const rescue_words& words, const rescue_plan& pla
     result["findings"] = carry_out(how, words, plan, bucket.get()).json();
   } catch (const command_failed&) {
     std::error_code ignored;
-    for (auto& x : entries_of(words.into))
+    for (auto& x : contents_of(words.into))
       fs::remove_all(x, ignored);
     throw;
   }
