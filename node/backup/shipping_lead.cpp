@@ -66,7 +66,10 @@ status shipping_lead::find_last_shipment() {
     return done;
   auto& name = all.back();
   if (name.beat >= first_beat_of(term_ + 1))
-    return {ec::retry, target_ + " has changes of a later leader of shard 0"};
+    return {
+      ec::retry,
+      target_
+        + " has changes of a later leader of shard 0; if that lasts, these nodes run on old copies of their disks: schedule a new target"};
   dir_.backlog->raise_beat(name.beat);
   if (name.beat < first_beat_of(1))
     return {};
@@ -182,10 +185,12 @@ status shipping_lead::write(shipment& next, backup_target& to) {
 }
 
 /// A restore begins with the newest backup, so the chain must continue that one. The target is
-/// asked once for each backup that the settings note.
+/// asked for each backup that the settings note, and now and then whether it still has that one.
 status shipping_lead::look_for_backup(backup_target& in) {
   auto noted = newest_backup_in(dir_.operations());
-  if (noted == looked_at_)
+  auto is_known = noted == looked_at_;
+  auto now = std::chrono::steady_clock::now();
+  if (is_known && (!backup_ || now < looks_again_at_))
     return {};
   backup_manifest newest;
   std::vector<std::string> unused;
@@ -195,6 +200,12 @@ status shipping_lead::look_for_backup(backup_target& in) {
   backup_.reset();
   if (read.ok() && newest.incarnation.id == dir_.incarnation_id && newest.after >= chain_)
     backup_ = {newest.beat, newest.time};
+  looks_again_at_ = now + limits::shipping_checks_backup_every;
+  if (is_known && !backup_) {
+    state_.shipped = 0;
+    state_.positions.clear(); // The shipments may be gone, too, so a new chain begins.
+    return {ec::unknown_file, target_ + " has lost the backup that the changes continue"};
+  }
   wants_backup_since_ = backup_ ? 0 : wall_clock();
   looked_at_ = noted;
   return {};

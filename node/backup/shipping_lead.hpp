@@ -69,6 +69,7 @@ private:
   bool is_failing_ = false;
   std::optional<beat_moment> backup_;                 ///< The backup that the chain continues.
   std::chrono::steady_clock::time_point complete_at_; ///< When the target last had all changes.
+  std::chrono::steady_clock::time_point looks_again_at_;
 
   std::atomic<bool> is_starting_{true};
   std::atomic<time_us> looked_at_{-1};

@@ -35,8 +35,7 @@ void shipping_share::look_after() {
   dir_.backlog->tidy();
   std::lock_guard lock{mutex_};
   follow_schedule();
-  while (uploads_.size() > 1 && uploads_.front().has_ended())
-    uploads_.pop_front();
+  uploads_.remove_if([this](const upload& x) { return &x != &uploads_.back() && x.has_ended(); });
 }
 
 std::optional<shipping_state> shipping_share::state_at(const std::string& target) const {

@@ -38,4 +38,8 @@ inline constexpr size_t unshipped_moments = 86'400;
 /// Shipped objects that a restore downloads at a time, for most are small.
 inline constexpr size_t shipments_read_ahead = 16;
 
+/// The target is asked this often whether it still has the backup that the changes continue. It may
+/// have been emptied.
+inline constexpr auto shipping_checks_backup_every = 1min;
+
 } // namespace parley::limits

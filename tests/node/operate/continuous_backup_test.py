@@ -260,6 +260,23 @@ class OneNode(Case):
             return sorted(self.target.glob("*/*")) == objects
         self.assertTrue(any(is_quiet_for_two_rounds() for _ in range(4)))
 
+    @unittest.skipUnless(LONG, "the node asks the target once a minute")
+    def test_an_emptied_target_gets_a_new_backup(self):
+        self.options = ("--backup-key", key_file(self.place))
+        self.begin()
+        self.say("before")
+        wait_until_shipped(self.node)
+        for x in list(self.target.iterdir()):
+            x.rename(self.place / f"gone-{x.name}")
+        emptied = time.monotonic()
+        wait_for(lambda: time.monotonic() - metric(self.node, "parley_backup_lag_seconds")
+                 > emptied + 30)  # One wait would be too short for the whole minute.
+        wait_for(lambda: self.try_backup("verify").returncode == 0)
+        self.say("after")
+        wait_until_shipped(self.node)
+        with self.copy() as copy:
+            self.assertEqual(texts(copy, self.ada, "@bob"), ["before", "after"])
+
     @unittest.skipUnless(LONG, "it fills the backlog")
     def test_shipping_resumes_from_a_new_backup_after_a_long_outage_and_after_a_kill(self):
         (mount := self.place / "mount").mkdir()
