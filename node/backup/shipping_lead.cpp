@@ -195,7 +195,8 @@ status shipping_lead::look_for_backup(backup_target& in) {
   backup_manifest newest;
   std::vector<std::string> unused;
   auto read = in.read_newest(0, newest, unused);
-  if (!read.ok() && !is_damage_in_backup(read))
+  auto has_lost_key = is_known && read.code == ec::forbidden; // The chain is whole once it is back.
+  if (has_lost_key || (!read.ok() && !is_damage_in_backup(read)))
     return read;
   backup_.reset();
   if (read.ok() && newest.incarnation.id == dir_.incarnation_id && newest.after >= chain_)

@@ -32,6 +32,8 @@ key_watch::key_watch(const node_options& options, const node_keys& keys,
   watch("--backup-key", options.objects.backup_key, keys.backups);
   if (!keys.files.empty())
     rekeyer_.emplace(std::move(bucket), keys.files, std::move(disk), dir_);
+  if (!keys.backups.empty())
+    backup_check_.emplace(options.objects.s3, keys.backups, dir_);
   publish();
   thread_ = std::jthread{[this](const std::stop_token& stop) {
     do
@@ -68,6 +70,8 @@ void key_watch::look() {
 }
 
 std::string key_watch::need_of(const watched_keys& x) const {
+  if (x.option() == "--backup-key")
+    return backup_check_->need();
   return x.option() == "--files-key" ? rekeyer_->now().need() : "";
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "node/options/options.hpp"
+#include "node/secrets/backup_key_check.hpp"
 #include "node/secrets/file_rekeyer.hpp"
 #include "node/secrets/service_token_keeper.hpp"
 #include "node/secrets/watched_keys.hpp"
@@ -42,6 +43,7 @@ private:
   std::vector<watched_keys> watched_;
   service_token_keeper service_;
   std::optional<file_rekeyer> rekeyer_;
+  std::optional<backup_key_check> backup_check_;
   std::jthread thread_; ///< It ends before the other members.
 };
 

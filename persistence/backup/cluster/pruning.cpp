@@ -87,10 +87,14 @@ private:
            && how_.now < how_.by.took_over + stays.count();
   }
 
+  /// The manifest is copied as it is stored, so it keeps the key of the objects that it names.
   status drop(const listed_backup& x) {
     auto name = std::string{backup_target::dropped} + backup_target::name_of_time(how_.now) + "-"
                 + backup_target::name_of_time(x.manifest.time);
-    auto kept = target_.objects().put(name, encode(x.manifest).bytes());
+    std::string bytes;
+    auto kept = store_.get(x.name, bytes);
+    if (kept.ok())
+      kept = store_.put(name, bytes);
     return kept.ok() ? store_.remove(x.name) : kept;
   }
 

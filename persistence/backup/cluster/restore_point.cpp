@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <utility>
 
 namespace parley {
@@ -111,6 +112,15 @@ standing stored_backup::standing_of(restore_as choice) const {
 status stored_backup::with_way_around(size_t index, status damage) const {
   if (!is_damage_in_backup(damage))
     return damage;
+  if (damage.code == ec::forbidden) { // After a change of the key, no later shipment opens.
+    auto opens = [this](const shipment_name& x) {
+      shipment unused;
+      return shipments::read(target, x, unused).ok();
+    };
+    auto earlier = std::span{changes}.first(index);
+    index = static_cast<size_t>(std::ranges::partition_point(earlier, opens) - earlier.begin());
+    damage.text += "; if the key was changed, give a file with both keys";
+  }
   auto nearest = std::max(second_of(backup_time), index == 0 ? 0 : changes[index - 1].time);
   std::vector<listed_backup> backups;
   if (target.read_all(backup_target::current, backups).ok())

@@ -53,6 +53,10 @@ def wait_for_states(nodes: list[Node], *states: str) -> None:
     wait_for(lambda: all(map(has_them, nodes)))
 
 
+def backup_states(node: Node) -> list[str]:
+    return [x["state"] for x in node.ctl("secrets")["backup_keys"]]
+
+
 def ask_after_login(node: Node, token: str, *requests: Any) -> Any:
     """Returns the last answer over a socket, once no change of leaders gets in the way."""
     name, _, token = token.partition("~")
@@ -195,6 +199,8 @@ class InACluster(Case):
         wait_for(lambda: "session" in reader.ask("login", name="writer", token=chain.token[7:]))
         ticket = history(last, chain.token, "@writer.0")[0]["file"]["url"]
         give(nodes[1:], NEW, OLD)
+        wait_for(lambda: all(backup_states(x) == ["writes", "needed"] for x in nodes))
+        insist(last, "backup", "create", "--cluster")
         wait_for_states(nodes[1:], "writes", "opens")
         give(nodes, NEW)
         wait_for_states(nodes, "writes")
@@ -204,7 +210,7 @@ class InACluster(Case):
         with self.assertRaisesRegex(ConnectionClosed, "retry"):
             reader.frame(lambda _: False)
         wait_for(lambda: insist(last, "backup", "list")["shipped"] > chain.acknowledged[-2])
-        with self.restored(NEW, OLD) as shipped:
+        with self.restored(NEW) as shipped:
             self.assertGreaterEqual(len(chain.restored_at(shipped)), len(chain.acknowledged) - 1)
 
         for node in nodes:
@@ -223,14 +229,45 @@ class InACluster(Case):
 
 
 class OnOneNode(Case):
+    def verify(self, keys: list[Keys], *words: str) -> Any:
+        return run(PARLEYCTL, "backup", "verify", self.target, *self.s3, *self.key("backup", *keys),
+                   *words)
+
+    def test_the_old_key_of_a_schedule_stays_until_a_backup_has_the_new_one(self) -> None:
+        node = self.node(OLD)
+        self.load(node)
+        node.ctl("backup", "schedule", self.target, "--every", "6h", "--continuous")
+        wait_for(lambda: node.ctl("backup", "list").get("shipped"))
+        give([node], NEW, OLD)
+        wait_for(lambda: backup_states(node) == ["writes", "needed"])
+        give([node], NEW)
+        for _ in range(3):
+            last = node.ctl("backup", "list")["shipped"]
+            wait_for(lambda x=last: node.ctl("backup", "list")["shipped"] > x)
+        self.assertEqual(backup_states(node), ["writes", "needed"])
+
+        refusal = self.verify([OLD]).stderr
+        self.assertIn("both keys", refusal)
+        for said in self.verify([OLD], "--moment", refusal.split()[-1]), self.verify([NEW, OLD]):
+            self.assertEqual(said.returncode, 0, said.stderr)
+        insist(node, "backup", "create", "--cluster")
+        wait_for_states([node], "writes")
+
+    def test_pruning_goes_on_without_the_key_of_a_dropped_backup(self) -> None:
+        node = self.node(OLD)
+        for keys in [OLD], [NEW, OLD], [NEW]:
+            give([node], *keys)
+            wait_for_states([node], *("writes", "opens")[:len(keys)])
+            node.ctl("backup", "create", "--cluster", self.target, "--keep", "1")
+        self.assertNotIn("not pruned", ctl(node, "backup", "list").stdout)
+
     def test_the_keys_of_files_and_backups_change_under_load(self) -> None:
         node = self.node(OLD)
         chain = self.load(node)
         node.ctl("backup", "create", "--cluster", self.target)
         give([node], NEW, OLD)
         wait_for_states([node], "writes", "opens")
-        said = run(PARLEYCTL, "backup", "verify", self.target, *self.s3,
-                   *self.key("backup", NEW, OLD))
+        said = self.verify([NEW, OLD])
         self.assertEqual(said.returncode, 0, said.stderr)
         chain.wait_for_more(5)
         chain.end()
