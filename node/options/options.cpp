@@ -433,7 +433,8 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app.add_option("--replicas", out.replicas, "Of everything, in a cluster that begins: 3 or 5")
     ->default_str(std::to_string(out.replicas));
   app
-    .add_option("--cluster-key", out.cluster_key, "File with 64 hex digits, the same on all nodes")
+    .add_option("--cluster-key", out.cluster_key,
+                "File with a key of 64 hex digits a line, the same on all nodes")
     ->type_name("FILE");
   app
     .add_option("--node-ca", out.between_nodes.authority,

@@ -13,8 +13,9 @@ void add_object_options(CLI::App& app, object_options& out) {
   auto is_target = [](const std::string& text) { return why_not_target(text); };
   cli::add_s3_options(app, out.s3);
   app
-    .add_option("--backup-key", out.backup_key,
-                "Encrypts cluster backups: a file with 64 hex digits, the same on all nodes")
+    .add_option(
+      "--backup-key", out.backup_key,
+      "Encrypts cluster backups: a file like that of --cluster-key, the same on all nodes")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
@@ -24,8 +25,9 @@ void add_object_options(CLI::App& app, object_options& out) {
     ->type_name("TARGET")
     ->check(is_target);
   app
-    .add_option("--files-key", out.files_key,
-                "Encrypts the files there: a file with 64 hex digits, the same on all nodes")
+    .add_option(
+      "--files-key", out.files_key,
+      "Encrypts the files there: a file like that of --cluster-key, the same on all nodes")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app.add_option("--file-cache", out.file_cache_mib, "MiB of those files that stay on this disk")
@@ -34,8 +36,8 @@ void add_object_options(CLI::App& app, object_options& out) {
   app
     .add_option(
       "--restore", out.restore,
-      "At the first start: loads this node's shards from the newest cluster backup there; "
-      "the same on all founders")
+      "At the first start: loads this node's shards from the newest cluster backup there and "
+      "the changes shipped since; the same on all founders")
     ->type_name("TARGET")
     ->check(is_target);
   cli::add_restore_moments(app, "--restore-", out.restore_before, out.restore_moment,

@@ -18,6 +18,8 @@ class Zones(unittest.TestCase):
             for x, zone in zip(status()["nodes"], zones):
                 insist(node, "cluster", "join", f"{x['node']}={x['address']}/{zone}")
 
+        put_into("east", "west")
+        self.assertRegex(ctl(node, "cluster", "status").stdout, "no zone +node 3;")
         put_into("east", "west", "west")
         self.assertIn("zone west has the majority of 65", ctl(node, "cluster", "status").stdout)
         put_into("east", "west", "north")

@@ -19,6 +19,8 @@ struct probe {
     auto node = parse_address(at);
     if (!node)
       return fail(bad_usage, "--http: " + at + " is no HOST:PORT");
+    if (how.node_text != options{}.node_text && at == probe{}.at)
+      warn("health ignores --node, and asks " + at + "; name another node with --http");
     auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
     httplib::Client client{(how.trust ? "https://" : "http://") + host + ":"
                            + std::to_string(node->port)};

@@ -156,6 +156,11 @@ std::string zone_lines(const admin::cluster_status& x) {
   for (auto& [zone, groups] : admin::exposed_groups(x))
     result += line("exposed", "zone " + zone + " has the majority of "
                                 + count(groups, "groups, which its loss would stop"));
+  auto has_zones = std::ranges::any_of(x.nodes, [](auto& node) { return !node.zone.empty(); });
+  for (auto& node : x.nodes)
+    if (has_zones && node.zone.empty() && !node.leaving)
+      result += line("no zone",
+                     "node " + std::to_string(node.id.value) + "; give it one with `cluster join`");
   return result;
 }
 
