@@ -212,6 +212,9 @@ class OneNode(Case):
             self.assertNotIn("later", texts(copy, self.ada, "@bob"))
         with self.copy() as copy:
             self.assertIn("later", texts(copy, self.ada, "@bob"))
+            copy.kill()
+            copy.start()
+            self.assertIn(str(data_of(copy)), logged(copy, "restore-skipped"))
 
         span, = self.backup("list")["spans"]
         self.assertLessEqual(span["from"], first)

@@ -1,6 +1,9 @@
 // With PARLEY_PICTURES=FOLDER this also saves screenshots.
 
 import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { test } from "node:test";
 
 import { openBrowser } from "../../test/browser.js";
@@ -42,6 +45,21 @@ suite("the dashboard through a loss and a restore", () => Promise.all([browser.c
     await operator.picture("job");
     assert.equal((await operator.act("Cancel the job")).command, "parleyctl backup cancel");
     await until(() => job.state === "cancelled");
+  });
+
+  test("continuous backup shows its newest moment, or why it waits", async () => {
+    const [own, folder] = await Promise.all([startJwtNode(...withDashboard), mkdtemp(join(tmpdir(), "parley-"))]);
+    defer(() => own.remove().then(() => rm(folder, { recursive: true })));
+    const shipTo = (target: string) =>
+      own.parleyctl("backup", "schedule", join(folder, target), "--every", "6h", "--continuous");
+    await shipTo("backups");
+    const operator = await Operator.open(browser, () => linkOf(own));
+    await operator.goTo("Backups");
+    await operator.sees("The newest moment that can be restored is");
+    await operator.picture("shipping");
+    await shipTo("unmounted/backups");
+    await operator.sees("Shipping waits: ");
+    await operator.picture("shipping-waits");
   });
 
   test("no figure is current when the node is gone", async () => {
