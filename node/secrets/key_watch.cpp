@@ -5,7 +5,9 @@
 #include "node/secrets/cluster_keys.hpp"
 #include "persistence/objects/pause.hpp"
 #include "schema/limits/operators.hpp"
+#include "schema/limits/raft.hpp"
 #include "schema/limits/secrets.hpp"
+#include "schema/peer/cluster_map.hpp"
 
 #include <caf/scoped_actor.hpp>
 
@@ -14,6 +16,17 @@
 
 namespace parley {
 
+namespace {
+
+bool knows_other_nodes(const store& disk) {
+  std::optional<std::string> row;
+  auto map =
+    read_row(disk, keys::known_map(), row).ok() && row ? decode_cluster_map(*row) : std::nullopt;
+  return map && map->nodes.size() > 1;
+}
+
+} // namespace
+
 key_watch::key_watch(const node_options& options, const node_keys& keys,
                      std::shared_ptr<file_bucket> bucket, std::shared_ptr<const store> disk,
                      uint64_t life, directory_ptr dir)
@@ -21,6 +34,7 @@ key_watch::key_watch(const node_options& options, const node_keys& keys,
       service_(options.data_dir / "service.token", disk, dir_) {
   if (std::optional<std::string> row; read_row(*disk, keys::identity(), row).ok() && row)
     noted_ = record::decode<record::node_identity>(*row);
+  auto has_peers = knows_other_nodes(*disk);
   auto watch = [this](const char* option, const std::filesystem::path& file,
                       const shared_keys& used) {
     if (!used.empty())
@@ -35,7 +49,11 @@ key_watch::key_watch(const node_options& options, const node_keys& keys,
   if (!keys.backups.empty())
     backup_check_.emplace(options.objects.s3, keys.backups, dir_);
   publish();
-  thread_ = std::jthread{[this](const std::stop_token& stop) {
+  thread_ = std::jthread{[this, has_peers](const std::stop_token& stop) {
+    // Until the controller has listed the peers, this node would take itself for a majority.
+    while (has_peers && dir_->peers.all().empty())
+      if (!pause_for(limits::raft_tick, stop))
+        return;
     do
       look();
     while (pause_for(limits::keys_read_every, stop));

@@ -132,6 +132,17 @@ class Case(unittest.TestCase):
 
 
 class InACluster(Case):
+    def test_a_node_that_starts_with_a_new_key_waits_for_the_others(self) -> None:
+        nodes = self.cluster(3)
+        wait_until_settled(nodes)
+        for node in nodes:
+            node.kill()
+        give([node], NEW, OLD)
+        for _ in range(40 if LONG else 2):  # Its threads begin in any order.
+            node.start()
+            self.assertIn("too few nodes answer", logged(node, "keys-"))
+            node.kill()
+
     def test_all_secrets_change_under_load_and_the_old_ones_open_nothing_new(self) -> None:
         one, two, away = nodes = self.cluster(3)
         ada, _ = one.account("ada"), one.account("bob")
