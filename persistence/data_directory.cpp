@@ -125,7 +125,7 @@ std::vector<std::filesystem::path> contents_of(const std::filesystem::path& dir)
   std::vector<std::filesystem::path> result;
   std::error_code ignored;
   for (auto& x : std::filesystem::directory_iterator{dir, ignored})
-    if (x.path().filename() != "lost+found")
+    if (!is_ignorable(x.path().filename()))
       result.push_back(x.path());
   return result;
 }
