@@ -66,14 +66,14 @@ void purger_state::ask_leaders() {
   detail::send_home(self, dir->fetcher, std::move(applied));
 }
 
-/// The last entry may stay: it has only rows as they are now.
+/// The last entry goes too: it may set a row twice, first with the erased text and then without.
 void purger_state::add(const rows& applied) {
   if (applied.code != ec::none)
     return look_again();
   for (size_t i = 0; i < shard_count; ++i)
     for (auto& row : applied.results[i])
       if (auto last = record::decode<record::counter>(row.value.bytes()))
-        dir->groups[i].purged_before = last->value;
+        dir->groups[i].purged_before = last->value + 1;
   stage_ = stage::cutting_logs;
   look_again();
 }

@@ -110,7 +110,7 @@ void entry_log::shorten_tail() {
 // -- the beginning ------------------------------------------------------------------------
 
 bool entry_log::is_mark_due(index_t applied) const {
-  if (mark_.last_index < purged_before_ && purged_before_ <= applied)
+  if (mark_.last_index + 1 < purged_before_ && purged_before_ <= applied + 1)
     return true;
   auto count = applied - mark_.last_index;
   return count >= options_.snapshot_threshold || count * average_bytes() > options_.log_bytes / 2;
@@ -132,7 +132,7 @@ void entry_log::find_dispensable() {
   auto fit = options_.log_bytes / 2 / (average_bytes() + 1);
   auto trailing = std::clamp<index_t>(fit, 1, options_.snapshot_trailing);
   dispensable_ = mark_.last_index - std::min(mark_.last_index, trailing);
-  if (auto kept = std::min(purged_before_, mark_.last_index); kept != 0)
+  if (auto kept = std::min(purged_before_, mark_.last_index + 1); kept != 0)
     dispensable_ = std::max(dispensable_, kept - 1);
 }
 
@@ -149,6 +149,8 @@ void entry_log::cut(index_t needed) {
 }
 
 index_t entry_log::last_to_cut(index_t needed) const {
+  if (needed == mark_.last_index)
+    ++needed; // A follower needs only the term of its last entry, and the mark has that.
   auto next = std::clamp(dispensable_ + 1, first_, first_ + limits::raft_entries_per_cut);
   if (needed < next && bytes_ <= disk_.spare_bytes() / limits::raft_log_disk_share)
     next = std::max(needed, first_);
@@ -164,7 +166,7 @@ uint64_t entry_log::write_mark(index_t cut) {
 void entry_log::keep(index_t first, index_t last) {
   bytes_ = average_bytes() * (last + 1 - first);
   if (first != first_)
-    term_before_first_ = 0;
+    term_before_first_ = first == mark_.last_index + 1 ? mark_.last_term : 0;
   first_ = first;
   last_ = last;
   shorten_tail();

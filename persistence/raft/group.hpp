@@ -54,7 +54,7 @@ public:
     return marking_ ? marking_->rows : 0;
   }
 
-  /// Entries before `index` leave the log as soon as they can: when that one is applied and
+  /// Entries before `index` leave the log as soon as they can: when they are applied and
   /// flushed, and no follower needs them.
   void purge_before(index_t index) {
     log_.purge_before(index);

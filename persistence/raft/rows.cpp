@@ -139,7 +139,7 @@ status load_group(const row_view& from, group_id group, persisted& out) {
 }
 
 bool is_cut_before(const store& disk, group_id group, index_t index) {
-  if (index == 0)
+  if (index <= 1)
     return true;
   auto first = last_possible + 1;
   auto scanned =
@@ -157,7 +157,7 @@ bool is_cut_before(const store& disk, group_id group, index_t index) {
   if (!marked)
     return !applied && first > last_possible;
   auto mark = decode_snapshot(frame{*marked}.bytes());
-  return mark && mark->last_index >= index && first >= index;
+  return mark && mark->last_index + 1 >= index && first >= index;
 }
 
 bool waits_for_flush(const store& disk, group_id group, index_t index) {
@@ -166,9 +166,9 @@ bool waits_for_flush(const store& disk, group_id group, index_t index) {
     applied = record::decode<record::counter>(value).value_or(record::counter{}).value;
     return false;
   };
-  if (!disk.get(keys::applied(group), note).ok() || std::exchange(applied, 0) < index)
+  if (!disk.get(keys::applied(group), note).ok() || std::exchange(applied, 0) + 1 < index)
     return false;
-  return disk.get_durable(keys::applied(group), note).ok() && applied < index;
+  return disk.get_durable(keys::applied(group), note).ok() && applied + 1 < index;
 }
 
 status load_entry(const store& from, group_id group, index_t index, stored_entry& out) {

@@ -57,11 +57,11 @@ status load_group(const row_view& from, group_id group, persisted& out);
 /// One entry of the log. It is an error if it is missing.
 status load_entry(const store& from, group_id group, index_t index, stored_entry& out);
 
-/// Whether the rows are durable up to entry `index` and the log has no earlier one; or the disk has
+/// Whether the entries before `index` are durable as rows and have left the log; or the disk has
 /// nothing of the group. False if that cannot be read.
 bool is_cut_before(const store& disk, group_id group, index_t index);
 
-/// Whether the rows have entry `index`, and a crash would lose it.
+/// Whether the rows have all entries before `index`, and a crash would lose some.
 bool waits_for_flush(const store& disk, group_id group, index_t index);
 
 } // namespace raft

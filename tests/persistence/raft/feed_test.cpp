@@ -86,6 +86,29 @@ BOOST_FIXTURE_TEST_CASE(a_follower_gets_one_letter_more_than_the_log_grows_up_to
   BOOST_TEST(entries_sent_to_him() == 6u);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_purge_takes_the_last_entry_too_and_followers_need_no_copy, leader) {
+  commit(3);
+  auto last = group.last_index();
+  auto purge = [&] {
+    group.purge_before(last + 1);
+    tick();
+    sync();
+    sync();
+    return is_cut_before(disk, shard, last + 1);
+  };
+  he_answers(0, last - 1);
+  BOOST_TEST(!purge());
+  he_answers(0, last);
+  BOOST_TEST(purge());
+  BOOST_TEST(cut() == last);
+  he_answers(0, last);
+  commit(1);
+  BOOST_TEST(entries_sent_to_him() == 1u);
+  he_answers(last + 1, last); // The letter was lost.
+  BOOST_TEST(entries_sent_to_him() == 1u);
+  BOOST_TEST(said<install_snapshot>().empty());
+}
+
 BOOST_FIXTURE_TEST_CASE(a_late_answer_has_nothing_sent_twice, leader) {
   he_answers(0, 2);
   commit(5);

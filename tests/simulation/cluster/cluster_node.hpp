@@ -74,9 +74,9 @@ public:
   /// An operator's, which travels to the node that leads.
   void order(scene::addressee to, command what);
 
-  /// Cuts the logs before these entries and calls `finish`, as actors/storage/purger.cpp does. The
+  /// Cuts the logs behind these entries and calls `finish`, as actors/storage/purger.cpp does. The
   /// operator asks again after a restart.
-  void purge(const std::map<group_id, uint64_t>& before, scene::on_purge finish);
+  void purge(const std::map<group_id, uint64_t>& applied, scene::on_purge finish);
 
   bool is_purging() const noexcept {
     return static_cast<bool>(finish_purge_);

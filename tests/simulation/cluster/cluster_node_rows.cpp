@@ -230,10 +230,10 @@ ec cluster_node::write_journal() {
   return disk_.write(batch).code;
 }
 
-void cluster_node::purge(const std::map<group_id, uint64_t>& before, scene::on_purge finish) {
+void cluster_node::purge(const std::map<group_id, uint64_t>& applied, scene::on_purge finish) {
   if (!world_.setting.mutations.keep_erased_log)
     for (auto of : world_.shards())
-      purged_before_[of] = before.at(of);
+      purged_before_[of] = applied.at(of) + 1;
   finish_purge_ = std::move(finish);
 }
 
