@@ -60,6 +60,9 @@ class Package(unittest.TestCase):
         with urllib.request.urlopen("http://127.0.0.1:7710") as page:
             self.assertEqual(page.headers.get_content_type(), "text/html")
         self.assertEqual(run(self.commands / "parleyctl", "health"), "healthy\n")
+        asked = subprocess.run([self.commands / "parleyctl", "--node", "127.0.0.1:7710", "health"],
+                               capture_output=True, text=True, check=True)
+        self.assertIn("health ignores --node", asked.stderr)
         node.terminate()
         self.assertEqual(node.wait(30), 0)
 

@@ -11,8 +11,12 @@
 
 namespace parley::ctl {
 
+void warn(const std::string& what) {
+  std::fprintf(stderr, "parleyctl: %s\n", what.c_str());
+}
+
 int fail(exit_status status, const std::string& why) {
-  std::fprintf(stderr, "parleyctl: %s\n", why.c_str());
+  warn(why);
   return status;
 }
 

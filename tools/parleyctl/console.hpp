@@ -23,6 +23,9 @@ struct command_failed : std::runtime_error {
   exit_status status;
 };
 
+/// Prints a line on standard error.
+void warn(const std::string& what);
+
 /// Prints why, and gives the status back.
 int fail(exit_status status, const std::string& why);
 

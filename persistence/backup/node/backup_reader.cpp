@@ -2,6 +2,7 @@
 
 #include "persistence/backup/node/file_copy.hpp"
 #include "persistence/backup/node/note_restore.hpp"
+#include "persistence/data_directory.hpp"
 #include "persistence/data_key.hpp"
 #include "persistence/disk_cipher.hpp"
 #include "persistence/disk_space.hpp"
@@ -32,21 +33,11 @@ bool stays_inside(const fs::path& name) {
   return name.is_relative() && std::find(name.begin(), name.end(), "..") == name.end();
 }
 
-/// The first entry of a directory that is somebody's; empty if there is none.
-std::string entry_in(const fs::path& dir) {
-  std::error_code error;
-  for (auto i = fs::directory_iterator{dir, error}; !error && i != fs::directory_iterator{};
-       i.increment(error))
-    if (auto name = i->path().filename().string(); name != "lost+found")
-      return name;
-  return {};
-}
-
 /// Takes back what was restored in vain.
 void empty(const fs::path& dir) {
   std::error_code error;
-  for (auto name = entry_in(dir); !name.empty() && !error; name = entry_in(dir))
-    fs::remove_all(dir / name, error);
+  for (auto& x : contents_of(dir))
+    fs::remove_all(x, error);
 }
 
 status no_such(const fs::path& dir, uint64_t number) {
@@ -178,8 +169,9 @@ status backup_reader::restore(const fs::path& to, bool as_alone, const bytes_see
   std::error_code error;
   if (fs::exists(to, error) && !fs::is_directory(to, error))
     return {ec::forbidden, to.string() + " is a file"};
-  if (auto name = entry_in(to); !name.empty())
-    return {ec::forbidden, to.string() + " is not empty (" + name + "); give an empty directory"};
+  if (auto found = contents_of(to); !found.empty())
+    return {ec::forbidden, to.string() + " is not empty (" + found.front().filename().string()
+                             + "); give an empty directory"};
   auto made = fs::create_directories(to, error);
   if (error)
     return {ec::storage_failed, "cannot make " + to.string() + ": " + error.message()};

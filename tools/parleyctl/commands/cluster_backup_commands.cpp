@@ -12,7 +12,6 @@
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
-#include <cstdio>
 #include <cstdlib>
 #include <thread>
 #include <utility>
@@ -26,10 +25,6 @@ namespace {
 void or_fail(const status& x) {
   if (!x.ok())
     throw command_failed{failed, x.text};
-}
-
-void warn(const std::string& what) {
-  std::fprintf(stderr, "parleyctl: %s\n", what.c_str());
 }
 
 bool has_cancelled(const admin::reply_body& x) {

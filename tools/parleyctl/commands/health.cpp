@@ -6,8 +6,6 @@
 #include <CLI/CLI.hpp>
 #include <httplib.h>
 
-#include <cstdio>
-
 namespace parley::ctl {
 
 namespace {
@@ -22,9 +20,7 @@ struct probe {
     if (!node)
       return fail(bad_usage, "--http: " + at + " is no HOST:PORT");
     if (how.node_text != options{}.node_text && at == probe{}.at)
-      std::fprintf(stderr,
-                   "parleyctl: health ignores --node, and asks %s; name another node with --http\n",
-                   at.c_str());
+      warn("health ignores --node, and asks " + at + "; name another node with --http");
     auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
     httplib::Client client{(how.trust ? "https://" : "http://") + host + ":"
                            + std::to_string(node->port)};
