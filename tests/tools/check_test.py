@@ -15,12 +15,13 @@ import ctest  # noqa: E402
 TESTS = [ctest.Test("room_test", ("tests/room/a_test.cpp",)), ctest.Test("lint_cpp"),
          ctest.Test("rooms_test", ("tests/node/rooms_test.cpp",)), ctest.Test("web_test")]
 RULES = changes.Rules({"lint_cpp": ["*.cpp"]}, {
-    "room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"], "*.md": []})
+    "room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"], "*.md": []},
+    slow={"web_test": ["room/deep/web*"], "rooms_test": []})
 
 
-def selected(paths):
+def selected(paths, select=changes.select):
     with contextlib.redirect_stdout(io.StringIO()):
-        return [x.name for x in changes.select(paths, TESTS, RULES)]
+        return [x.name for x in select(paths, TESTS, RULES)]
 
 
 class Selection(unittest.TestCase):
@@ -30,6 +31,13 @@ class Selection(unittest.TestCase):
 
     def test_the_source_of_a_test_selects_only_that_test(self):
         self.assertEqual(selected(["tests/room/a_test.cpp"]), ["room_test", "lint_cpp"])
+
+    def test_a_slow_test_runs_only_if_its_patterns_or_a_rule_select_it(self):
+        self.assertEqual(selected(["room/deep/web.hpp"]), ["room_test", "web_test"])
+        for paths, slow in [([], []), (["room/deep/web.hpp"], ["web_test"]),
+                            (["room/a.hpp"], ["rooms_test"])]:
+            self.assertEqual(selected(paths, changes.select_with_quick),
+                             ["room_test", "lint_cpp", *slow])
 
     def test_a_rule_may_select_nothing(self):
         self.assertEqual(selected(["README.md"]), [])
@@ -49,10 +57,12 @@ class ThisTree(unittest.TestCase):
             text=True).splitlines()
 
     def test_each_pattern_of_a_rule_matches_something(self):
-        named = {*self.rules.linters, *(x for each in self.rules.tests.values() for x in each)}
+        named = {*self.rules.linters, *self.rules.slow,
+                 *(x for each in self.rules.tests.values() for x in each)}
         self.assertEqual([x for x in named
                           if not any(changes.is_among(test, [x]) for test in self.tests)], [])
-        self.assertEqual([x for each in self.rules.tests for x in each.split()
+        patterns = [*map(str.split, self.rules.tests), *self.rules.slow.values()]
+        self.assertEqual([x for each in patterns for x in each
                           if not any(changes.matches(path, [x]) for path in self.paths)], [])
 
     def test_each_file_of_tests_is_run_by_one_test(self):

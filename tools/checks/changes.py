@@ -19,6 +19,7 @@ class Rules(NamedTuple):
 
     linters: dict[str, list[str]]  # Paths, by linter.
     tests: dict[str, list[str]]  # Tests, by paths.
+    slow: dict[str, list[str]]  # Paths, by test.
 
 
 def read_rules() -> Rules:
@@ -38,8 +39,8 @@ def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> 
     if paths is None:
         print("check: git does not know what has changed, so everything runs")
         return list(tests)
-    wanted = [name for name, linted in rules.linters.items()
-              if any(matches(path, linted) for path in paths)]
+    wanted = [name for name, covered in (rules.linters | rules.slow).items()
+              if any(matches(path, covered) for path in paths)]
     for path in paths:
         own = [x.name for x in tests if path in x.files]
         ruled = [x for patterns, x in rules.tests.items() if matches(path, patterns.split())]
@@ -48,6 +49,13 @@ def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> 
             return list(tests)
         wanted += own or ruled[0]
     return [x for x in tests if is_among(x, wanted)]
+
+
+def select_with_quick(paths: Sequence[str] | None, tests: Sequence[Test],
+                      rules: Rules) -> list[Test]:
+    """Returns all tests but the slow ones that cover none of the paths."""
+    covering = select(paths, tests, rules)
+    return [x for x in tests if x.name not in rules.slow or x in covering]
 
 
 def git(*words: str, **environment: str) -> str | None:

@@ -86,6 +86,10 @@ def build_for(tests: Sequence[Test]) -> None:
         build(*(f"needs-{x.name}" for x in tests))
 
 
+def pattern_of(tests: Sequence[Test]) -> str:
+    return "^(" + "|".join(x.name for x in tests) + ")$"
+
+
 def run_tests(*options: str) -> None:
     try:
         with phase("tests and linters"):
@@ -120,7 +124,19 @@ def check_changed() -> None:
         print("check:", " ".join(x.name for x in tests) or "no test covers a change")
         build_for(tests)
     if tests:
-        run_tests("-R", "^(" + "|".join(x.name for x in tests) + ")$")
+        run_tests("-R", pattern_of(tests))
+    changes.note_green(tree)
+
+
+def check_quick() -> None:
+    tree = changes.present_tree()
+    with installation():
+        build("all")
+    tests = ctest.tests()
+    chosen = changes.select_with_quick(changes.paths_since_green(tree), tests, changes.read_rules())
+    left_out = [x for x in tests if x not in chosen]
+    run_tests("-E", pattern_of(left_out))
+    print(f"check: left out {len(left_out)} slow tests, which ./check --all runs")
     changes.note_green(tree)
 
 
@@ -135,6 +151,8 @@ def check_all() -> None:
 def check(arguments: list[str]) -> None:
     match arguments:
         case []:
+            check_quick()
+        case ["--all"]:
             check_all()
         case ["--changed"]:
             check_changed()
@@ -142,7 +160,7 @@ def check(arguments: list[str]) -> None:
             check_all()
             ctest.record_costs()
         case ["--long", *options]:
-            check(options)
+            check(options or ["--all"])
             build("all")
             with phase("campaigns"):
                 run("tools/checks/campaigns.sh")
