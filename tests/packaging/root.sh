@@ -11,6 +11,7 @@ root=$(realpath build-roots)/$suite-$(echo "$packages" | tr , -)
 exec 9>"$root.lock"
 flock 9
 if [ ! -d "$root" ]; then
+  tools/install-packages mmdebstrap >&2
   rm -rf --one-file-system "$root.partial"
   # shellcheck disable=SC2086  # No mirror is no argument.
   mmdebstrap --quiet --variant=apt --include="$packages" --dpkgopt=force-unsafe-io \
