@@ -10,6 +10,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <iostream>
+
 BOOST_AUTO_TEST_SUITE(push_test)
 
 using namespace parley;
@@ -28,6 +30,7 @@ struct written {
   bool is_silent = false;
   unsigned step = 0;
   bool is_recalled = false;
+  std::set<std::string> blocking_inboxes{}; ///< An inbox may learn late that a block has ended.
 };
 
 struct phone {
@@ -39,8 +42,8 @@ struct phone {
 
 class life_with_phones {
 public:
-  life_with_phones(uint64_t seed, faults what, tally& counted)
-      : node_(seed, what), counted_(counted) {
+  life_with_phones(uint64_t seed, faults what, tally& counted, bool traces)
+      : node_(seed, what), counted_(counted), traces_(traces) {
     for (auto& who : people) {
       node_.add_account({who, record::role::person, {}, {}, 1}, device_id{user_of(who).low | 1},
                         who);
@@ -86,6 +89,11 @@ private:
     for (auto until = node_.now() + time; node_.step(until);) {}
   }
 
+  void trace(const auto&... words) {
+    if (traces_)
+      ((std::cout << node_.now() / 1ms << ' ') << ... << words) << '\n';
+  }
+
   /// Views of the answer dangle.
   wire::server_body ask(const std::string& who, const wire::client_body& what) {
     std::optional<wire::server_body> answer;
@@ -102,6 +110,8 @@ private:
   /// A provider may deliver what it answers with a failure.
   void provide(const push_job& x, const std::function<void(push_result)>& answer) {
     auto fails = providers_fail_ && below(5) == 0;
+    trace("push of kind ", static_cast<int>(x.kind), " to ", x.user_name, " on ", x.to.address,
+          ": ", x.seq, " in ", x.conversation.low, fails ? ", fails" : "");
     if (auto& to = phones_[x.to.address]; to.owner == x.user_name && (!fails || below(2) == 0)) {
       to.badge = x.badge;
       auto is_withdrawn = [&x](auto& y) {
@@ -128,6 +138,7 @@ private:
         x = {};
     counted_["moved"] += !phones_[token].owner.empty();
     phones_[token] = {who};
+    trace(who, " takes ", token);
     BOOST_REQUIRE(std::holds_alternative<wire::push_state>(ask(who, wire::set_push{"ios", token})));
     pass(2 * limits::outbox_repeat_after);
     phones_[token] = {who, step_};
@@ -141,12 +152,15 @@ private:
     auto in = conversation_of(who, other);
     auto change = [&](wire::change_conversation x) {
       ask(who, x);
+      trace(who, " sets mute ", x.until, " or notify ", static_cast<int>(x.notify), " in ", in.low);
       changed_[{who, in}] = step_;
     };
     if (auto dice = below(100); dice < 55) {
       write(who, other, in);
     } else if (dice < 73) {
-      ask(who, wire::read{{in, below(2) == 0 ? UINT32_MAX : 1 + below(10)}});
+      seq_t upto = below(2) == 0 ? UINT32_MAX : 1 + below(10);
+      ask(who, wire::read{{in, upto}});
+      trace(who, " reads ", upto, " in ", in.low);
     } else if (dice < 82) {
       recall(who, in);
     } else if (dice < 86) {
@@ -161,22 +175,40 @@ private:
       auto blocks = blocks_.erase({who, other}) == 0 && blocks_.insert({who, other}).second;
       ask(who, wire::change_contact{other, blocks ? wire::contact_change::block
                                                   : wire::contact_change::unblock});
+      trace(who, blocks ? " blocks " : " unblocks ", other);
       changed_[{who, in}] = changed_[{who, room_}] = step_;
     } else {
       take_phone(who, tokens[below(tokens.size())]);
     }
   }
 
+  std::set<std::string> inboxes_that_block(const std::string& sender) {
+    std::set<std::string> result;
+    for (auto& who : people)
+      (void)node_.disk().get(keys::contact(user_of(who), user_of(sender)), [&](
+                                                                             auto,
+                                                                             std::string_view row) {
+        if (record::decode<record::contact>(frame{row}.bytes()).value_or(record::contact{}).blocked)
+          result.insert(who);
+        return false;
+      });
+    return result;
+  }
+
   void write(const std::string& who, const std::string& other, conversation_id in) {
     written what{who, below(3) == 0 ? people[below(people.size())] : "", below(8) == 0, step_};
+    what.blocking_inboxes = inboxes_that_block(who);
     auto content = wire::content{{}, "words"}.with([&what](wire::content_extra& x) {
       x.alert = what.is_silent ? wire::alert::none : wire::alert::normal;
       x.mentions.assign(what.mentions.empty() ? 0 : 1, what.mentions);
     });
     auto answer = ask(who, in == room_ ? wire::send{in, {}, step_, 0, content}
                                        : wire::send{{}, other, step_, 0, content});
-    if (auto sent = std::get_if<wire::sent>(&answer))
+    if (auto sent = std::get_if<wire::sent>(&answer)) {
       messages_[in][sent->seq] = what;
+      trace(who, what.is_silent ? " silently" : "", " writes ", sent->seq, " in ", in.low, " @",
+            what.mentions);
+    }
   }
 
   void recall(const std::string& who, conversation_id in) {
@@ -185,8 +217,10 @@ private:
       std::find_if(all.rbegin(), all.rend(), [&who](auto& x) { return x.second.by == who; });
     if (own != all.rend()
         && std::holds_alternative<wire::sent>(
-          ask(who, wire::revise{in, step_, 0, {own->first, wire::revision_kind::recall}})))
+          ask(who, wire::revise{in, step_, 0, {own->first, wire::revision_kind::recall}}))) {
       own->second.is_recalled = true;
+      trace(who, " recalls ", own->first, " in ", in.low);
+    }
   }
 
   /// Chance alone seldom ends a life with a deleted message on a phone.
@@ -231,7 +265,8 @@ private:
     auto shown = on.shown.find(in.id);
     auto seq = shown == on.shown.end() ? 0 : shown->second.seq;
     for (auto& [other, x] : messages_[in.id]) {
-      auto is_owed = notifies(other, x) && x.step >= std::max(on.since, changed_[{who, in.id}]);
+      auto is_owed = notifies(other, x) && !x.blocking_inboxes.contains(who)
+                     && x.step >= std::max(on.since, changed_[{who, in.id}]);
       auto is_deleted = other == seq && shown->second.kind == push_kind::deleted;
       if (is_owed && (other > seq || shown->second.kind == push_kind::deleted))
         why_ +=
@@ -259,6 +294,7 @@ private:
 
   simulated_node node_;
   tally& counted_;
+  bool traces_;
   std::map<std::string, patient_client> clients_;
   std::map<std::string, phone> phones_; ///< By token.
   std::map<std::string, size_t> registrations_;
@@ -275,9 +311,9 @@ private:
 void live_with_phones(faults what) {
   tally counted;
   size_t lives = 0;
-  live_many(60, [&](uint64_t seed, bool) {
+  live_many(60, [&](uint64_t seed, bool traces) {
     ++lives;
-    return life_with_phones{seed, what, counted}.live();
+    return life_with_phones{seed, what, counted, traces}.live();
   });
   for (const auto* of : {"shown", "withdrawn", "deleted", "badges", "moved"})
     BOOST_TEST((lives < 50 || counted[of] != 0), of);
