@@ -42,7 +42,7 @@ sends JavaScript 2 node --input-type=module --eval '
 cp "$release"/parley-chat-*.pom pom.xml
 cp "$release"/parley-chat-*.jar library.jar
 "$sdk/kotlin/mvn.sh" -f "$place" dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=classpath
-sends Kotlin 3 java -cp "library.jar:$(cat classpath)" "$sdk/fresh/app/Send.java"
+sends Kotlin 3 java -cp "library.jar:$(cat classpath)" "$sdk/../../tests/packaging/Send.java"
 
 unzip -q library.jar META-INF/LICENSE
 for licence in META-INF venv/lib/*/site-packages/parley_chat-*/licenses node_modules/parley-chat; do
