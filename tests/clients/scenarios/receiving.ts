@@ -65,6 +65,7 @@ export const receiving: Scenario[] = [{
     await ada.user.revokeDevices();
     await becomes(() => ada.state?.name, "refused");
     await ada.call("stall", { on: false });
+    await ada.gets("1");
     await ada.online();
     await write(bob, ada, "2");
     await ada.gets("1", "2");
