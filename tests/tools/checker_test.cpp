@@ -198,6 +198,13 @@ BOOST_AUTO_TEST_CASE(an_own_event_that_was_read_from_history) {
   BOOST_TEST(check({in(ada), in(bob), gets(bob, 1, ada, 0), gets(ada, 1, ada, 0)}).ok());
 }
 
+BOOST_AUTO_TEST_CASE(an_own_event_that_all_others_had_passed_before_the_device_came) {
+  auto all = with({}, {in(bob)});
+  for (seq_t seq = 1; seq <= 200; ++seq)
+    all.emplace_back(gets(bob, seq, ada, 0));
+  BOOST_TEST(check(with(all, {in(ada, 1, 1), gets(ada, 1, ada, 0)})).ok());
+}
+
 BOOST_AUTO_TEST_CASE(connections_that_come_and_go) {
   BOOST_TEST(check(with(good(), {connected{bob}, disconnected{bob}})).ok());
 }

@@ -80,6 +80,8 @@ void timeline::delivered(device_id d, seq_t seq, device_id from, uint64_t counte
   agree(seq, from, counter, digest, false);
   if (from == d) { // An own event, read from history: nobody owes it.
     std::erase(m.holes, seq);
+    if (seq == m.next) // Its place may have been pruned before the device was known.
+      ++m.next;
     pass_own(d, m);
   } else if (seq >= m.next) {
     open_holes(d, m, m.next, seq);
