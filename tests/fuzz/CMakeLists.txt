@@ -67,6 +67,7 @@ foreach(NAME ${FUZZERS})
   target_link_libraries(fuzz-${NAME} PRIVATE parley_fuzzed)
   target_compile_options(fuzz-${NAME} PRIVATE -fsanitize=fuzzer)
   target_link_options(fuzz-${NAME} PRIVATE -fsanitize=fuzzer)
-  set_target_properties(fuzz-${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+  set_target_properties(fuzz-${NAME} PROPERTIES
+    RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests/fuzz)
   add_dependencies(fuzz fuzz-${NAME})
 endforeach()
