@@ -233,6 +233,8 @@ def check_tree() -> int:
     files = {}
     for folder in ("schema", "persistence", "actors", "node", "web", "tools", "tests"):
         for path in (ROOT / folder).rglob("*"):
+            if "node_modules" in path.relative_to(ROOT).parts:
+                continue
             if path.suffix in (".hpp", ".cpp", ".h", ".c", ".cc"):
                 files[path.relative_to(ROOT).as_posix()] = path.read_text(encoding="utf-8")
     wrong = [line for path in sorted(files) for line in complaints(path, files[path], files)]
