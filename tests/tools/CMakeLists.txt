@@ -7,7 +7,7 @@ parley_test(client_test client*_test.cpp growing_test.cpp token_store_test.cpp U
 parley_test(keyring_test sealed/engine_test.cpp sealed/key*_test.cpp UNIT client)
 parley_test(mls_vectors_test sealed/vectors_test.cpp UNIT client OPTIONS --log_level=test_suite)
 set_tests_properties(mls_vectors_test PROPERTIES SKIP_REGULAR_EXPRESSION "is skipped because")
-parley_test(checker_test checker*_test.cpp)
+parley_test(checker_test checker*_test.cpp world_test.cpp)
 parley_test(histogram_test histogram_test.cpp)
 parley_test(swarm_view_test course_test.cpp page_test.cpp plot_test.cpp progress_test.cpp)
 parley_test(parley_chat_test command_test.cpp completion_test.cpp directory_test.cpp

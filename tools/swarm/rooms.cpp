@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <chrono>
 
 namespace parley::swarm {
@@ -20,7 +21,7 @@ using namespace std::chrono_literals;
 /// A room changes a member this often.
 constexpr auto change_every = 500ms;
 
-/// Of a tail; there is little left when the load ends.
+/// The messages on one page of a room's tail.
 constexpr uint32_t page_rows = 256;
 
 /// Seconds without which no room is made.
@@ -88,12 +89,15 @@ public:
   }
 
   void end() override {
+    has_ended_ = true;
     for (auto& x : halls_)
-      read_tail(x);
+      if (!x.busy)
+        read_tail(x);
   }
 
   /// Rooms and their members say who is in them.
   void verify() override {
+    world_.run_until([this] { return std::ranges::none_of(halls_, &hall::busy); }, answers_within);
     world_.judge.rest();
     for (auto& x : halls_) {
       list_members(x, {}, {});
@@ -124,7 +128,7 @@ private:
     auto nonce = random_number();
     auto& owner = *x.members.front();
     x.id = room_conversation(owner.user(), owner.device(), nonce);
-    world_.witnesses.emplace(x.id, &owner);
+    world_.witnesses[x.id].owner = &owner;
     world_.judge.joined(owner.device(), x.id, 1);
     auto names = next_names(x);
     for (auto i = x.absent.size(); i < x.invited; ++i)
@@ -159,20 +163,24 @@ private:
     ++created_;
   }
 
-  /// What the owner changed last is never pushed to it, yet it is the witness.
-  void read_tail(hall& x) {
+  /// Shows the owner its own last changes, for whose delivery the checker does not wait.
+  void read_tail(hall& x, seq_t after = 0) {
     auto& owner = *x.members.front();
+    after = std::max(after, owner.client().held(x.id));
+    questions_.asked();
     owner.client().request<wire::history_page>(
-      wire::read_history{x.id, owner.client().held(x.id) + 1, 0, page_rows},
-      [this, &x, &owner](const wire::error& error, const wire::history_page& page) {
-        if (error.retryable)
-          return read_tail(x);
+      wire::read_history{x.id, after + 1, 0, page_rows},
+      [this, &x, &owner, after](const wire::error& error, const wire::history_page& page) mutable {
+        questions_.answered();
         for (auto record : page.records)
           if (auto old = wire::decode_server(record)) {
             auto& message = std::get<wire::message>(old->body);
+            after = message.seq;
             if (auto event = std::get_if<wire::event>(&message.body))
               world_.witnessed(owner, message, *event);
           }
+        if (error.retryable || page.more)
+          read_tail(x, after);
       });
   }
 
@@ -240,6 +248,8 @@ private:
     who.client().request<wire::change>(
       what, [this, &x](const wire::error& error, const wire::change&) {
         x.busy = false;
+        if (has_ended_)
+          read_tail(x); // Only now, because a read can overtake the change.
         if (error.code != ec::none)
           ++world_.counted.errors[error.code];
         if (error.retryable)
@@ -255,6 +265,7 @@ private:
   size_t created_ = 0;
   uint64_t changes_ = 0;
   uint64_t revisions_ = 0;
+  bool has_ended_ = false;
   status failure_;
   clock::time_point next_change_;
 };

@@ -57,9 +57,10 @@ void world::say(const std::string& words) const {
 }
 
 void world::witnessed(const bot& by, const wire::message& x, const wire::event& what) {
-  auto witness = witnesses.find(x.conversation);
-  if (witness == witnesses.end() || witness->second != &by)
+  auto found = witnesses.find(x.conversation);
+  if (found == witnesses.end() || found->second.owner != &by || x.seq <= found->second.last_event)
     return;
+  found->second.last_event = x.seq;
   auto leaves = what.kind == wire::event_kind::left || what.kind == wire::event_kind::removed
                 || what.kind == wire::event_kind::banned;
   if (!leaves && what.kind > wire::event_kind::joined)

@@ -34,7 +34,8 @@ public:
   void say(const std::string& words) const;
 
   /// The owner of a room has seen who came or went; tells the checker, so that
-  /// it knows from where to where each device is to see the room.
+  /// it knows from where to where each device is to see the room. An event may come twice, from
+  /// history and by push, and only counts the first time.
   void witnessed(const bot& by, const wire::message& x, const wire::event& what);
 
   asio::io_context context{1};
@@ -48,7 +49,12 @@ public:
   bot& add_bot(std::string name, std::string token);
 
   /// The bot who tells of a room's members: its owner, who never leaves.
-  std::unordered_map<conversation_id, const bot*> witnesses;
+  struct witness {
+    const bot* owner = nullptr;
+    seq_t last_event = 0;
+  };
+
+  std::unordered_map<conversation_id, witness> witnesses;
 
   /// Called every few milliseconds while bots run.
   std::function<void()> tick;
