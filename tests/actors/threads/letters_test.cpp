@@ -44,9 +44,9 @@ struct diaries : scheduled_system {
   }
 
   void run() {
-    do
-      actors().queue().run_some(unit);
-    while (actors().queue().has_slow_actors());
+    while (actors().queue().run_some(unit) || actors().queue().has_slow_actors()) {
+      // On a busy machine, a turn ends before the queue is empty.
+    }
   }
 
   static void send(const diary_actor& to, int x, urgency how) {

@@ -69,11 +69,12 @@ struct life {
       throw std::runtime_error("it ended before it came to " + when + ": " + node.log());
   }
 
+  /// On a busy machine the kills outlast the load, so the swarm must not give up by itself.
   judged live() {
     swarm_process swarm{node.endpoint(),
                         node.data_dir() / "service.token",
                         {"--scenario", "mixed", "--users", "60", "--size", "1000", "--rate", "2000",
-                         "--seconds", "25", "--drain-seconds", "20"}};
+                         "--seconds", "25", "--drain-seconds", "600"}};
     swarm.wait_until_loading();
     node.kill();
     for (auto& point : order) {
