@@ -30,7 +30,6 @@ struct written {
   bool is_silent = false;
   unsigned step = 0;
   bool is_recalled = false;
-  std::set<std::string> blocking_inboxes{}; ///< An inbox may learn late that a block has ended.
 };
 
 struct phone {
@@ -175,6 +174,8 @@ private:
       auto blocks = blocks_.erase({who, other}) == 0 && blocks_.insert({who, other}).second;
       ask(who, wire::change_contact{other, blocks ? wire::contact_change::block
                                                   : wire::contact_change::unblock});
+      if (!blocks)
+        await_list_without(who, other);
       trace(who, blocks ? " blocks " : " unblocks ", other);
       changed_[{who, in}] = changed_[{who, room_}] = step_;
     } else {
@@ -182,22 +183,19 @@ private:
     }
   }
 
-  std::set<std::string> inboxes_that_block(const std::string& sender) {
-    std::set<std::string> result;
-    for (auto& who : people)
-      (void)node_.disk().get(keys::contact(user_of(who), user_of(sender)), [&](
-                                                                             auto,
-                                                                             std::string_view row) {
-        if (record::decode<record::contact>(frame{row}.bytes()).value_or(record::contact{}).blocked)
-          result.insert(who);
-        return false;
-      });
-    return result;
+  /// Notifications follow the user's list of blocks, which lags while the change is pending.
+  void await_list_without(const std::string& who, const std::string& other) {
+    for (auto until = node_.now() + 1h;; pass(100ms)) {
+      BOOST_REQUIRE(node_.now() < until);
+      auto list = ask(who, wire::list_contacts{{}, 0, wire::contact_list::blocked});
+      auto& blocked = std::get<wire::contacts_page>(list).contacts;
+      if (std::ranges::count(blocked, user_of(other), &wire::contact::user) == 0)
+        return;
+    }
   }
 
   void write(const std::string& who, const std::string& other, conversation_id in) {
     written what{who, below(3) == 0 ? people[below(people.size())] : "", below(8) == 0, step_};
-    what.blocking_inboxes = inboxes_that_block(who);
     auto content = wire::content{{}, "words"}.with([&what](wire::content_extra& x) {
       x.alert = what.is_silent ? wire::alert::none : wire::alert::normal;
       x.mentions.assign(what.mentions.empty() ? 0 : 1, what.mentions);
@@ -265,8 +263,7 @@ private:
     auto shown = on.shown.find(in.id);
     auto seq = shown == on.shown.end() ? 0 : shown->second.seq;
     for (auto& [other, x] : messages_[in.id]) {
-      auto is_owed = notifies(other, x) && !x.blocking_inboxes.contains(who)
-                     && x.step >= std::max(on.since, changed_[{who, in.id}]);
+      auto is_owed = notifies(other, x) && x.step >= std::max(on.since, changed_[{who, in.id}]);
       auto is_deleted = other == seq && shown->second.kind == push_kind::deleted;
       if (is_owed && (other > seq || shown->second.kind == push_kind::deleted))
         why_ +=
