@@ -1,13 +1,11 @@
 #include "persistence/objects/s3_request.hpp"
 
-#include "persistence/files/file_completion.hpp"
+#include "persistence/objects/s3_signature.hpp"
 #include "schema/authorities.hpp"
-#include "schema/identity.hpp"
 #include "schema/limits/backups.hpp"
-#include "schema/text/base64.hpp"
+#include "schema/text/utc.hpp"
 
 #include <curl/curl.h>
-#include <openssl/evp.h>
 
 #include <array>
 #include <utility>
@@ -18,21 +16,9 @@ namespace {
 
 using header_list = std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)>;
 
-std::string sha256_of_body(std::string_view body) {
-  fast_sha256 hash;
-  hash.feed(body);
-  return hash.finish();
-}
-
 header_list headers_of(const s3_request& x) {
-  auto lines = x.headers;
-  if (x.signer) {
-    lines.push_back("x-amz-content-sha256: " + to_hex(sha256_of_body(x.body)));
-    if (auto& token = x.signer->credentials.token; !token.empty())
-      lines.push_back("x-amz-security-token: " + token);
-  }
   curl_slist* all = nullptr;
-  for (auto& line : lines)
+  for (auto& line : signed_headers(x, wall_clock()))
     all = curl_slist_append(all, line.c_str());
   return {all, curl_slist_free_all};
 }
@@ -55,16 +41,6 @@ bool may_pass(CURLcode x) {
 }
 
 } // namespace
-
-/// Every store knows Content-MD5, and some refuse the newer headers. But OpenSSL has no MD5 on a
-/// system that keeps to FIPS.
-std::string checksum_header(std::string_view body) {
-  std::array<unsigned char, EVP_MAX_MD_SIZE> sum{};
-  unsigned bytes = 0;
-  if (EVP_Digest(body.data(), body.size(), sum.data(), &bytes, EVP_md5(), nullptr) != 1)
-    return "x-amz-checksum-sha256: " + to_base64(sha256_of_body(body));
-  return "Content-MD5: " + to_base64(std::string{sum.begin(), sum.begin() + bytes});
-}
 
 s3_connection::s3_connection(std::filesystem::path authorities, std::stop_token stop)
     : authorities_(std::move(authorities)), stop_(std::move(stop)),
@@ -89,10 +65,6 @@ status s3_connection::send(const s3_request& x, s3_answer& out) {
   if (x.method == "PUT" || x.method == "POST") {
     set(CURLOPT_POSTFIELDS, x.body.empty() ? "" : x.body.data());
     set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(x.body.size()));
-  }
-  if (auto& by = x.signer) {
-    set(CURLOPT_AWS_SIGV4, ("aws:amz:" + by->region + ":" + by->service).c_str());
-    set(CURLOPT_USERPWD, (by->credentials.id + ":" + by->credentials.secret).c_str());
   }
   set(CURLOPT_HTTPHEADER, headers.get());
   if (auto file = authorities_.empty() ? system_authorities() : authorities_.c_str())

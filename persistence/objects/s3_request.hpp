@@ -31,7 +31,7 @@ struct s3_signer {
 struct s3_request {
   std::string peer; ///< Names the other side in errors, as in "S3 at https://s3.example.org".
   std::string_view method;
-  std::string url; ///< Its query is sorted and encoded: libcurl 7.88 signs it as it is written.
+  std::string url; ///< Its query is sorted and encoded, because it is signed as it is written.
   std::vector<std::string> headers{};
   std::string_view body{};
   std::optional<s3_signer> signer{};
@@ -50,9 +50,6 @@ struct s3_answer {
     return status >= 500 || status == 429;
   }
 };
-
-/// Returns the header by which a store checks a body. A bucket with Object Lock demands it.
-std::string checksum_header(std::string_view body);
 
 /// Sends one request after the other over a connection that it keeps. It follows no redirect and
 /// uses no proxy.

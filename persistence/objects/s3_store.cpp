@@ -1,6 +1,7 @@
 #include "persistence/objects/s3_store.hpp"
 
 #include "persistence/objects/pause.hpp"
+#include "persistence/objects/s3_signature.hpp"
 #include "persistence/objects/s3_sources.hpp"
 #include "persistence/objects/s3_text.hpp"
 #include "schema/limits/backups.hpp"
