@@ -33,16 +33,21 @@ def connect(node, subprotocol="parley.json.1", **options):
                               subprotocols=[subprotocol], open_timeout=None, **options)
 
 
+def extensions_of(socket):
+    """Since version 14, websockets keeps them in the socket's protocol."""
+    return getattr(socket, "protocol", socket).extensions
+
+
 def watch_compressed(socket):
     """Returns a list that gets the length and the JSON of each compressed message."""
-    seen, decode = [], socket.extensions[0].decode
+    seen, decode = [], extensions_of(socket)[0].decode
 
     def watch(frame, **options):
         plain = decode(frame, **options)
         if frame.rsv1:
             seen.append((len(frame.data), json.loads(plain.data)))
         return plain
-    socket.extensions[0].decode = watch
+    extensions_of(socket)[0].decode = watch
     return seen
 
 
@@ -135,7 +140,7 @@ class Compression(unittest.IsolatedAsyncioTestCase):
         for options in ({"compression": None}, {"extensions": small_window},
                         {"subprotocol": "parley.capnp.1"}):
             async with connect(self.node, **options) as socket:
-                self.assertEqual(socket.extensions, [])
+                self.assertEqual(extensions_of(socket), [])
                 send_as_compressed(socket, deflated(b"{}"))
                 await socket.wait_closed()
                 self.assertEqual(socket.close_code, 1002)
@@ -145,7 +150,7 @@ class Compression(unittest.IsolatedAsyncioTestCase):
             said = get(node, "/v1/conversations/@bob/messages", write_chat(node))
             self.assertEqual(len(said.json["messages"]), len(TEXTS))
             async with connect(node) as socket:
-                self.assertEqual(socket.extensions, [])
+                self.assertEqual(extensions_of(socket), [])
 
 
 if __name__ == "__main__":
