@@ -31,7 +31,7 @@ add_custom_command(OUTPUT ${MAPPINGS} ${GENERATED}/client.json.hpp ${GENERATED}/
 add_custom_target(parley_generated DEPENDS ${MAPPINGS} ${SCHEMA_SOURCES})
 add_dependencies(parley_capnp parley_generated)
 
-# It takes apart what strangers say, so its tests run under sanitizers in every build.
+# It takes apart what strangers say, so its tests also run under sanitizers.
 foreach(NAME parley_schema parley_schema_sanitized)
   parley_library(${NAME})
   parley_unit(${NAME} values *.cpp admin/*.cpp text/*.cpp EXCEPT "codec|signature")

@@ -1,5 +1,5 @@
 # One file for each fuzzer, what it has learned in corpus/NAME.pack, and inputs that once found
-# a fault in findings/NAME. In every build a program with sanitizers gives it these again:
+# a fault in findings/NAME. A program with sanitizers gives it these again:
 #
 #   build/tests/corpus-client tests/fuzz/corpus/client.pack
 #

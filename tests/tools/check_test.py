@@ -16,7 +16,7 @@ TESTS = [ctest.Test("room_test", ("tests/room/a_test.cpp",)), ctest.Test("lint_c
          ctest.Test("rooms_test", ("tests/node/rooms_test.cpp",)), ctest.Test("web_test")]
 RULES = changes.Rules({"lint_cpp": ["*.cpp"]}, {
     "room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"], "*.md": []},
-    slow={"web_test": ["room/deep/web*"], "rooms_test": []})
+    slow={"web_*": ["room/deep/web*"], "rooms_test": []})
 
 
 def selected(paths, select=changes.select):

@@ -6,7 +6,7 @@ import shutil
 import subprocess
 import tempfile
 import tomllib
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 
 from ctest import BUILD, ROOT, Test
@@ -20,6 +20,9 @@ class Rules(NamedTuple):
     linters: dict[str, list[str]]  # Paths, by linter.
     tests: dict[str, list[str]]  # Tests, by paths.
     slow: dict[str, list[str]]  # Paths, by test.
+
+
+Selection = Callable[[Sequence[str] | None, Sequence[Test], Rules], list[Test]]
 
 
 def read_rules() -> Rules:
@@ -55,7 +58,7 @@ def select_with_quick(paths: Sequence[str] | None, tests: Sequence[Test],
                       rules: Rules) -> list[Test]:
     """Returns all tests but the slow ones that cover none of the paths."""
     covering = select(paths, tests, rules)
-    return [x for x in tests if x.name not in rules.slow or x in covering]
+    return [x for x in tests if not matches(x.name, rules.slow) or x in covering]
 
 
 def git(*words: str, **environment: str) -> str | None:

@@ -2,12 +2,14 @@
 
 import contextlib
 import difflib
+import io
 import os
 import pathlib
 import subprocess
 import sys
 import time
 from collections.abc import Iterator, Sequence
+from typing import cast
 
 import changes
 import ctest
@@ -117,26 +119,15 @@ def check_one(name: str, arguments: list[str]) -> None:
         run(BUILD / "tests" / name, *arguments)
 
 
-def check_changed() -> None:
+def check_selection(select: changes.Selection) -> None:
     tree = changes.present_tree()
     with installation():
-        tests = changes.select(changes.paths_since_green(tree), ctest.tests(), changes.read_rules())
-        print("check:", " ".join(x.name for x in tests) or "no test covers a change")
+        known = ctest.tests()
+        tests = select(changes.paths_since_green(tree), known, changes.read_rules())
+        print(f"check: runs {len(tests)} of the {len(known)} tests of ./check --all")
         build_for(tests)
     if tests:
         run_tests("-R", pattern_of(tests))
-    changes.note_green(tree)
-
-
-def check_quick() -> None:
-    tree = changes.present_tree()
-    with installation():
-        build("all")
-    tests = ctest.tests()
-    chosen = changes.select_with_quick(changes.paths_since_green(tree), tests, changes.read_rules())
-    left_out = [x for x in tests if x not in chosen]
-    run_tests("-E", pattern_of(left_out))
-    print(f"check: left out {len(left_out)} slow tests, which ./check --all runs")
     changes.note_green(tree)
 
 
@@ -151,11 +142,11 @@ def check_all() -> None:
 def check(arguments: list[str]) -> None:
     match arguments:
         case []:
-            check_quick()
+            check_selection(changes.select_with_quick)
         case ["--all"]:
             check_all()
         case ["--changed"]:
-            check_changed()
+            check_selection(changes.select)
         case ["--record"]:
             check_all()
             ctest.record_costs()
@@ -198,5 +189,5 @@ def main() -> int:
 
 if __name__ == "__main__":
     os.chdir(ROOT)
-    sys.stdout.reconfigure(line_buffering=True)  # type: ignore[attr-defined]
+    cast(io.TextIOWrapper, sys.stdout).reconfigure(line_buffering=True)
     sys.exit(main())

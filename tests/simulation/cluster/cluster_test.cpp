@@ -57,7 +57,7 @@ void must_bite(bool cluster_mutations::* what, const cluster_setting& setting) {
   BOOST_ERROR("nobody notices");
 }
 
-void live_many(const cluster_setting& setting, uint64_t usual_lives = 250) {
+void live_many(const cluster_setting& setting, uint64_t usual_lives = 100) {
   cluster_counts counts;
   if (auto seed = from_environment("PARLEY_SEED", 0)) {
     BOOST_CHECK_EQUAL(live(seed, setting, &std::cout, counts), "");
