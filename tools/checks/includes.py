@@ -84,7 +84,8 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"tools/parleyctl/commands/(check_web|health)\.cpp", {"httplib"}),
     (r"actors/webhooks/http_client_(transfer\.cpp|curl\.hpp)", {"curl"}),
     (r"actors/push/push_client_channel\.cpp", {"curl"}),
-    (r"persistence/objects/s3_request\.cpp", {"curl", "openssl"}),  # MD5.
+    (r"persistence/objects/s3_request\.cpp", {"curl"}),
+    (r"persistence/objects/s3_signature\.cpp", {"boost", "curl", "openssl"}),
     (r"persistence/objects/s3_text\.[ch]pp", {"boost"}),  # XML.
     (r"persistence/objects/s3_sources\.cpp", {"nlohmann"}),
     (r"actors/core/push/(openssl_parts\.hpp|(signing_key|web_encryption)\.cpp)", {"openssl"}),
