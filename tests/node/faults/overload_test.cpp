@@ -94,14 +94,14 @@ BOOST_AUTO_TEST_CASE(a_client_that_never_reads_stays_cheap_and_loses_nothing) {
     eve.text_stored("kit", "others go on");
     BOOST_TEST(kit.message()->seq == i);
   }
-  auto grown = static_cast<double>(node.resident()) - static_cast<double>(before);
-  BOOST_TEST_MESSAGE("grew by " << grown / mib << " MiB while 32 MiB were stored");
 #ifdef __SANITIZE_ADDRESS__ // Which has fences around all that is allocated.
-  constexpr auto bound = 60.0 * mib;
+  constexpr auto bound = 60 * mib;
 #else
-  constexpr auto bound = 40.0 * mib;
+  constexpr auto bound = 40 * mib;
 #endif
-  BOOST_TEST(grown < bound);
+  // The allocator gives freed memory back a second later.
+  wait_until("the node holds little more than the 32 MiB that were stored",
+             [&] { return node.resident() < before + bound; });
   deaf.close();
   bob.reconnect(node, {{ada.with("bob"), count}});
   for (seq_t i = count + 1; i <= 2 * count; ++i)
