@@ -1,6 +1,6 @@
 #include "persistence/objects/s3_signature.hpp"
 
-#include "persistence/files/file_completion.hpp"
+#include "persistence/objects/checked_objects.hpp"
 #include "schema/identity.hpp"
 #include "schema/text/base64.hpp"
 #include "schema/text/utc.hpp"
@@ -17,12 +17,6 @@
 namespace parley {
 
 namespace {
-
-std::string sha256_of_text(std::string_view text) {
-  fast_sha256 hash;
-  hash.feed(text);
-  return hash.finish();
-}
 
 std::string hmac_of_text(std::string_view key, std::string_view text) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> sum{};
@@ -71,7 +65,7 @@ std::vector<std::string> signed_headers(const s3_request& x, time_us now) {
     return headers;
   auto& by = *x.signer;
   auto time = in_utc(now, "%Y%m%dT%H%M%SZ");
-  auto body_hash = to_hex(sha256_of_text(x.body));
+  auto body_hash = to_hex(sha256_of(x.body));
   auto port = part_of_url(x.url, CURLUPART_PORT);
   headers.push_back("Host: " + part_of_url(x.url, CURLUPART_HOST)
                     + (port.empty() ? "" : ":" + port));
@@ -91,7 +85,7 @@ std::vector<std::string> signed_headers(const s3_request& x, time_us now) {
     key = hmac_of_text(key, part);
     scope.append(scope.empty() ? "" : "/").append(part);
   }
-  auto text = "AWS4-HMAC-SHA256\n" + time + "\n" + scope + "\n" + to_hex(sha256_of_text(request));
+  auto text = "AWS4-HMAC-SHA256\n" + time + "\n" + scope + "\n" + to_hex(sha256_of(request));
   headers.push_back("Authorization: AWS4-HMAC-SHA256 Credential=" + by.credentials.id + "/" + scope
                     + ", SignedHeaders=" + canonical.names
                     + ", Signature=" + to_hex(hmac_of_text(key, text)));
@@ -104,7 +98,7 @@ std::string checksum_header(std::string_view body) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> sum{};
   unsigned bytes = 0;
   if (EVP_Digest(body.data(), body.size(), sum.data(), &bytes, EVP_md5(), nullptr) != 1)
-    return "x-amz-checksum-sha256: " + to_base64(sha256_of_text(body));
+    return "x-amz-checksum-sha256: " + to_base64(sha256_of(body));
   return "Content-MD5: " + to_base64(std::string{sum.begin(), sum.begin() + bytes});
 }
 
