@@ -5,12 +5,15 @@ import { createHash } from "node:crypto";
 import { test } from "node:test";
 
 import { until } from "../../test/wait.js";
+import { ConversationList } from "../src/device/conversation_list.js";
 import { Incoming } from "../src/device/incoming.js";
 import { Outgoing } from "../src/device/outgoing.js";
+import type { Session } from "../src/device/session.js";
 import { Sha256 } from "../src/files/sha256.js";
 import { directId, memory, userId, type Entry, type Message } from "../src/index.js";
 import { MessageCache } from "../src/store/message_cache.js";
 import { Writer } from "../src/store/writer.js";
+import type { ListRow } from "../src/wire/types.js";
 
 const said = (seq: number, more?: object): Message =>
   ({ type: "message", conversation: "c", seq, ordinal: seq, time: seq, sender: "bob", sender_id: "b", ...more });
@@ -91,4 +94,13 @@ test("the cache drops its oldest messages at 50 MB", async () => {
   await until(async () => (await store.read("messages")).length < 1250);
   const times = (await store.read("messages")).map(x => x.time);
   assert.ok(times.length > 1200 && Math.min(...times) === 1600 - times.length);
+});
+
+test("messages that overtake the first row of their conversation count as unread", () => {
+  const session = { request: () => Promise.resolve() } as unknown as Session;
+  const list = new ConversationList(session, "ada", [], (_, row) => assert.equal(row!.unread, row!.head - row!.read));
+  [4, 5, 6].forEach(seq => list.add(said(seq)));
+  list.update({ conversation: "c", head: 4, read: 3, unread: 1, mentions: 0 } as ListRow);
+  list.add(said(7));
+  assert.deepEqual([list.get("c")!.unread, list.get("c")!.last!.seq], [4, 7]);
 });

@@ -9,6 +9,9 @@ import type { Session } from "./session.js";
 /** Microseconds after `expires` by which a node has erased a message: twice what it promises. */
 const erasedWithin = 2_000_000;
 
+/** How many messages wait for the first row of their conversation. If more come, a later row has their count. */
+const maxEarly = 256;
+
 /** `row` is undefined if it was removed. */
 type OnChange = (id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined) => void;
 
@@ -20,7 +23,7 @@ export class ConversationList {
   #onChange: OnChange;
   #rows: Map<string, ConversationInfo>;
   /** The last messages of conversations that have no row yet. */
-  #early = new Map<string, Message>();
+  #early = new Map<string, Message[]>();
   #stale = new Set<string>();
   /** When to ask again for the counts of conversations whose unread messages disappear, by the node's clock. */
   #recount = new Map<string, number>();
@@ -47,7 +50,8 @@ export class ConversationList {
     delete row.revised;
     const id = row.conversation;
     const known = this.#rows.get(id) ?? row;
-    const { head, read, unread, mentions, active, last = this.#early.get(id) } = known;
+    const early = this.#early.get(id);
+    const { head, read, unread, mentions, active, last = early?.at(-1) } = known;
     this.#early.delete(id);
     this.#stale.delete(id);
     if (isPush && row.unread) // An announcement may count too few mentions.
@@ -55,6 +59,7 @@ export class ConversationList {
     if (row.head < Math.max(head, last?.seq ?? 0)) {
       this.#stale.add(id);
       this.#set({ ...row, head, read, unread, mentions, active, last });
+      early?.forEach(x => x.seq > head && this.add(x));
     } else {
       if (row.read < read) {
         this.#stale.add(id);
@@ -108,7 +113,7 @@ export class ConversationList {
     if (!this.#rows.has(id)) {
       if (!this.#stale.has(id))
         this.#request(id);
-      this.#early.set(id, message);
+      this.#early.set(id, [...this.#early.get(id) ?? [], message].slice(-maxEarly));
       return void this.#stale.add(id);
     }
     const row = { ...this.#rows.get(id)! };
