@@ -199,10 +199,14 @@ BOOST_AUTO_TEST_CASE(an_own_event_that_was_read_from_history) {
 }
 
 BOOST_AUTO_TEST_CASE(an_own_event_that_all_others_had_passed_before_the_device_came) {
-  auto all = with({}, {in(bob)});
+  parley::checker::checker uut; // `check` would tell it of all members beforehand.
+  uut.joined(bob, chat, 1);
   for (seq_t seq = 1; seq <= 200; ++seq)
-    all.emplace_back(gets(bob, seq, ada, 0));
-  BOOST_TEST(check(with(all, {in(ada, 1, 1), gets(ada, 1, ada, 0)})).ok());
+    uut.delivered(bob, chat, seq, ada, 0, body(0));
+  uut.joined(ada, chat, 1);
+  uut.left(ada, chat, 1);
+  uut.delivered(ada, chat, 1, ada, 0, body(0));
+  BOOST_TEST(uut.finish().ok());
 }
 
 BOOST_AUTO_TEST_CASE(connections_that_come_and_go) {
