@@ -34,7 +34,7 @@ std::string why_not_target(std::string_view target) {
   auto path = "/" + std::string{target.substr(s3_scheme.size())};
   if (path.size() == 1 || !std::ranges::all_of(path, is_safe_in_url) || path.find("//") != path.npos
       || path.find("/.") != path.npos)
-    return "a target in S3 is s3://BUCKET/PREFIX, with letters, digits and . _ - between slashes";
+    return "a target in S3 is s3://BUCKET/PREFIX, with a-z, A-Z, digits and . _ - between slashes";
   return {};
 }
 

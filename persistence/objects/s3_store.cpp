@@ -60,7 +60,8 @@ status s3_store::list(const std::string& prefix, std::vector<std::string>& out) 
   std::string from;
   do {
     std::string body;
-    if (auto listed = call({"GET", "s3:ListBucket", bucket_, from + query}, body); !listed.ok())
+    auto listed = call({"GET", "s3:ListBucket", bucket_, from + query}, body);
+    if (!listed.ok() && listed.code != ec::unknown_file) // A URL with a bucket gets NoSuchKey.
       return listed;
     auto tree = parse_xml(body);
     auto page = tree.get_child_optional("ListBucketResult");
