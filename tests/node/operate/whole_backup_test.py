@@ -242,8 +242,30 @@ class OneNode(Case):
         self.assert_fails(ctl(self.node, *verify, "--backup-key", key_file(self.place)),
                           "has another key")
 
+    def test_an_option_comes_before_its_variable(self):
+        right, wrong = key_file(self.place), key_file(self.place)
+        keys = ("--backup-key", right, "--data-key", right)
+        restored = self.place / "restored"
+        with Node(*keys) as keyed:
+            keyed.ctl("backup", "create", "--cluster", str(self.target))
+        for words in (("backup", "list", self.target, "--backup-key", right),
+                      ("backup", "verify", self.target, *keys),
+                      ("backup", "restore", self.target, restored, *keys),
+                      ("store", "stats", restored, "--data-key", right),
+                      ("store", "check", restored, "--data-key", right)):
+            with self.subTest(words[:2]):
+                said = run("env", f"PARLEY_BACKUP_KEY_FILE={wrong}",
+                           f"PARLEY_DATA_KEY_FILE={wrong}", PARLEYCTL, *words)
+                self.assertEqual(said.returncode, 0, said.stderr)
+
 
 class BadStores(Case):
+    def test_a_bucket_in_the_url_is_a_fault_of_that_option(self):
+        s3 = self.enterContext(s3_store())
+        self.assert_fails(run(PARLEYCTL, "backup", "list", "s3://chat/x", "--s3-key-file",
+                              s3.key_file, "--s3-url", f"http://127.0.0.1:{s3.port}/chat"),
+                          "does not answer as S3 does (--s3-url)")
+
     def test_each_fault_of_s3_is_named_and_messages_go_on(self):
         s3 = self.enterContext(s3_store())
         node = self.enterContext(Node(*s3.options))
