@@ -59,9 +59,14 @@ void file_replicator_state::start(std::shared_ptr<file_store> files,
 }
 
 void file_replicator_state::start_threads() {
-  core::bucket_work work{*bucket_, *files_, *rows_, [dir = dir_] {
-                           return dir->settings_known().ok() ? dir->standing() : std::nullopt;
-                         }};
+  auto own_standing = [dir = dir_] {
+    return dir->settings_known().ok() ? dir->standing() : std::nullopt;
+  };
+  auto is_taking_over = [dir = dir_] {
+    auto state = dir->operations().takeover;
+    return state.asked && state.done == 0;
+  };
+  core::bucket_work work{*bucket_, *files_, *rows_, own_standing, is_taking_over};
   auto run = [work, to = file_replicator_actor{self}](bucket_job x) {
     work.run(x);
     caf::anon_send(to, std::move(x));

@@ -67,10 +67,10 @@ status bucket_work::erase(bucket_job& x, const standing& by) const {
 }
 
 status bucket_work::sweep(bucket_job& x, const standing& by) const {
+  auto sweeps = x.what == bucket_job::verb::sweep && !is_taking_over();
   auto rights = bucket_rights::guest;
   if (auto admitted = bucket.owner().admit(by, rights); !admitted.ok())
     return admitted;
-  auto sweeps = x.what == bucket_job::verb::sweep;
   auto removable = [&](uint64_t writer, time_us time) {
     return sweeps && rights == bucket_rights::owner && by.inherits(writer, time);
   };

@@ -17,6 +17,9 @@ struct bucket_work {
   /// Returns nothing while the node does not know its incarnation and its settings.
   std::function<std::optional<standing>()> own_standing;
 
+  /// Returns true while a takeover is asked for and not yet done.
+  std::function<bool()> is_taking_over;
+
   /// Blocks, and leaves the result in the job.
   void run(bucket_job& x) const;
 

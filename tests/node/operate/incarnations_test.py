@@ -134,6 +134,17 @@ class OneBucket(Case):
                       "copy") as restored:
                 self.assert_whole(name, restored)
 
+    def test_a_takeover_does_not_complain_of_the_owner_that_it_replaces(self):
+        original = self.node(*self.options("live"))
+        self.ada, self.bob = original.account("ada"), original.account("bob")
+        self.sent["live"] = {}
+        self.work("live", original)
+        original.kill()
+        successor = self.node(*self.options("live"), "--restore", self.backups_of("live"),
+                              "--restore-as", "takeover")
+        self.work("live", successor)
+        self.assertFalse(successor.operate("GET", "log?containing=OWNER").json.get("lines"))
+
     def test_a_restore_that_says_neither_owns_the_bucket_but_spares_later_files(self):
         original = self.node(*self.options("live"))
         self.ada, self.bob = original.account("ada"), original.account("bob")
