@@ -83,6 +83,13 @@ class OneBucket(Case):
         wait_for(lambda: not unnamed & self.objects(prefix))
         self.back_up(node, self.backups_of(prefix), "--keep", "1")
 
+    def start_original(self):
+        original = self.node(*self.options("live"))
+        self.ada, self.bob = original.account("ada"), original.account("bob")
+        self.sent["live"] = {}
+        self.work("live", original)
+        return original
+
     def assert_whole(self, name, node):
         found = {x["seq"]: download(node, self.bob, "@ada", x["seq"])
                  for x in history(node, self.bob, "@ada")}
@@ -90,10 +97,7 @@ class OneBucket(Case):
 
     def test_an_original_two_copies_and_a_successor_each_keep_their_messages_and_files(self):
         restore = ("--restore", self.backups_of("live"))
-        original = self.node(*self.options("live"))
-        self.ada, self.bob = original.account("ada"), original.account("bob")
-        self.sent["live"] = {}
-        self.work("live", original)
+        original = self.start_original()
 
         self.assert_fails(self.refusal_at_start(*self.options("live"), *restore, "--restore-as",
                                                 "copy"), "an empty prefix of its own")
@@ -135,10 +139,7 @@ class OneBucket(Case):
                 self.assert_whole(name, restored)
 
     def test_a_takeover_does_not_complain_of_the_owner_that_it_replaces(self):
-        original = self.node(*self.options("live"))
-        self.ada, self.bob = original.account("ada"), original.account("bob")
-        self.sent["live"] = {}
-        self.work("live", original)
+        original = self.start_original()
         original.kill()
         successor = self.node(*self.options("live"), "--restore", self.backups_of("live"),
                               "--restore-as", "takeover")
@@ -146,10 +147,7 @@ class OneBucket(Case):
         self.assertFalse(successor.operate("GET", "log?containing=OWNER").json.get("lines"))
 
     def test_a_restore_that_says_neither_owns_the_bucket_but_spares_later_files(self):
-        original = self.node(*self.options("live"))
-        self.ada, self.bob = original.account("ada"), original.account("bob")
-        self.sent["live"] = {}
-        self.work("live", original)
+        original = self.start_original()
         self.sent["restored"] = dict(self.sent["live"])
         self.sent["live"][send_file(original, self.ada, "@bob", b"later")] = b"later"
         original.kill()
