@@ -6,6 +6,7 @@ add_custom_target(parley_version BYPRODUCTS ${VERSION_SOURCE}
   COMMENT "Looking up the commit" VERBATIM)
 set_source_files_properties(${VERSION_SOURCE} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-add_library(parley_cli STATIC completion.cpp generate.cpp manual.cpp numbers.cpp ${VERSION_SOURCE})
+add_library(parley_cli STATIC completion.cpp environment.cpp generate.cpp manual.cpp numbers.cpp
+  ${VERSION_SOURCE})
 target_include_directories(parley_cli PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(parley_cli PUBLIC CLI11::CLI11)

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/options.hpp"
 
 #include "tools/cli/completion.hpp"
+#include "tools/cli/environment.hpp"
 #include "tools/cli/generate.hpp"
 #include "tools/cli/numbers.hpp"
 #include "tools/cli/wrap.hpp"
@@ -169,6 +170,7 @@ options parse_options(int argc, char** argv) {
   add_text("completion", "For bash: source <(parleyctl completion)", cli::bash_completion);
   cli::add_self_description(app, cli::section::administration);
   cli::refuse_octal_numbers(app);
+  cli::read_environment_only_when_selected(app);
   // It runs before the callbacks of commands, which may ask the node for names.
   app.parse_complete_callback([&] { settle_node(result, key_file, tls); });
   try {

@@ -258,6 +258,15 @@ class OneNode(Case):
                            f"PARLEY_DATA_KEY_FILE={wrong}", PARLEYCTL, *words)
                 self.assertEqual(said.returncode, 0, said.stderr)
 
+    def test_only_the_command_that_runs_reads_its_variables(self):
+        missing = self.place / "missing.key"
+        parleyctl = ("env", f"PARLEY_S3_KEY_FILE={missing}", PARLEYCTL)
+        self.node.kill()
+        for words in (("store", "stats", data_of(self.node)), ("--help",)):
+            said = run(*parleyctl, *words)
+            self.assertEqual(said.returncode, 0, said.stderr)
+        self.assertIn(str(missing), run(*parleyctl, "backup", "list", "s3://chat/x").stderr)
+
 
 class BadStores(Case):
     def test_a_bucket_in_the_url_is_a_fault_of_that_option(self):

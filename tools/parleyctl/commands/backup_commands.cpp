@@ -227,13 +227,12 @@ void add_choice_options(CLI::App& to, backup_words& words) {
 } // namespace
 
 void add_backup_commands(CLI::App& to, options& out) {
+  auto words = std::make_shared<backup_words>();
   auto backup = to.add_subcommand("backup", "Makes, checks and restores backups");
   backup->fallthrough();
   backup->require_subcommand(1);
   using job = int (*)(const options&, const backup_words&);
   auto add = [&](const char* name, const char* help, job of_node, job of_cluster) {
-    // Commands share no words, because CLI11 also reads the variables of those that do not run.
-    auto words = std::make_shared<backup_words>();
     auto run = [words, of_node, of_cluster](const options& how) {
       if (names_cluster_backups(*words))
         return of_cluster(how, *words);
@@ -244,47 +243,41 @@ void add_backup_commands(CLI::App& to, options& out) {
     auto command = backup->add_subcommand(name, help)->fallthrough();
     command->callback([&out, run] { out.job = run; });
     command->add_option("TARGET", words->directory, "A directory, or s3://BUCKET/PREFIX");
-    return std::pair{command, words};
+    return command;
   };
-  auto [made, create_words] =
-    add("create", "Makes one while clients write; a directory is on the nodes' machines", create,
-        create_cluster_backup);
-  made->add_flag("--cluster", create_words->cluster,
+  auto made = add("create", "Makes one while clients write; a directory is on the nodes' machines",
+                  create, create_cluster_backup);
+  made->add_flag("--cluster", words->cluster,
                  "Backs up the whole cluster; without TARGET as the schedule says");
-  add_plan_options(*made, *create_words);
-  auto [scheduled, schedule_words] = add("schedule", "Has the cluster back itself up from now on",
-                                         schedule_cluster_backups, schedule_cluster_backups);
-  add_time(*scheduled, "--every", schedule_words->every, "The time between two backups, as in 6h");
-  scheduled->add_flag("--continuous", schedule_words->continuous,
+  add_plan_options(*made, *words);
+  auto scheduled = add("schedule", "Has the cluster back itself up from now on",
+                       schedule_cluster_backups, schedule_cluster_backups);
+  add_time(*scheduled, "--every", words->every, "The time between two backups, as in 6h");
+  scheduled->add_flag("--continuous", words->continuous,
                       "Also ships all changes within seconds, so that any moment can be restored");
-  scheduled->add_flag("--off", schedule_words->off, "Ends the schedule; the backups stay");
-  add_plan_options(*scheduled, *schedule_words);
-  auto [listed, list_words] =
-    add("list", "Shows what there is; without TARGET as the cluster knows it", list,
-        list_cluster_backups);
-  add_target_options(*listed, *list_words);
-  auto [verified, verify_words] =
-    add("verify", "Checks that it is whole; without TARGET the node does it", verify,
-        verify_cluster_backup);
-  verified->add_flag("--allow-missing-files", verify_words->allow_missing_files,
+  scheduled->add_flag("--off", words->off, "Ends the schedule; the backups stay");
+  add_plan_options(*scheduled, *words);
+  add_target_options(*add("list", "Shows what there is; without TARGET as the cluster knows it",
+                          list, list_cluster_backups),
+                     *words);
+  auto verified = add("verify", "Checks that it is whole; without TARGET the node does it", verify,
+                      verify_cluster_backup);
+  verified->add_flag("--allow-missing-files", words->allow_missing_files,
                      "Accepts it even if it lacks files of users");
-  verified
-    ->add_option("--scratch", verify_words->scratch, "Has room for one shard; by default /var/tmp")
+  verified->add_option("--scratch", words->scratch, "Has room for one shard; by default /var/tmp")
     ->type_name("DIR");
-  add_choice_options(*verified, *verify_words);
-  auto [restored, restore_words] =
-    add("restore", "Puts one into an empty directory, and checks it there", restore,
-        restore_cluster_backup);
+  add_choice_options(*verified, *words);
+  auto restored = add("restore", "Puts one into an empty directory, and checks it there", restore,
+                      restore_cluster_backup);
   restored->get_option("TARGET")->required();
-  restored->add_option("DATA-DIR", restore_words->to, "For a node to start in")->required();
-  restored->add_flag("--alone", restore_words->alone,
+  restored->add_option("DATA-DIR", words->to, "For a node to start in")->required();
+  restored->add_flag("--alone", words->alone,
                      "Of a node of a cluster: makes a node on its own of it");
-  cli::add_restore_choice(*restored, "--as", restore_words->choice);
-  add_choice_options(*restored, *restore_words);
+  cli::add_restore_choice(*restored, "--as", words->choice);
+  add_choice_options(*restored, *words);
   backup->add_subcommand("cancel", "Ends the backups and verifications that run")
     ->fallthrough()
     ->callback([&out] { out.job = cancel_backups; });
-  auto words = std::make_shared<backup_words>();
   auto takeover = backup->add_subcommand(
     "take-over", "Makes a restored deployment replace its original, and fences that");
   takeover->fallthrough()->add_flag("--yes", words->yes, "Does not ask first");

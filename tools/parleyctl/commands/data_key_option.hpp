@@ -10,7 +10,6 @@
 namespace parley::ctl {
 
 /// Where the key of an encrypted node is, as parleyd takes it.
-/// Each command needs its own `file`, or the variable of one replaces the option of another.
 inline void add_data_key(CLI::App& to, std::string& file) {
   to.add_option("--data-key", file, "The key of a node that is encrypted")
     ->type_name("FILE")

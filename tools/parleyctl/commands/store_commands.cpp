@@ -212,26 +212,25 @@ int dump(const options&, const store_words& words) {
 } // namespace
 
 void add_store_commands(CLI::App& to, options& out) {
+  auto words = std::make_shared<store_words>();
   auto store = to.add_subcommand("store", "Looks into the data of a node that is stopped");
   store->fallthrough();
   store->require_subcommand(1);
   auto add = [&](const char* name, const char* help, auto run) {
-    auto words = std::make_shared<store_words>();
     auto command = store->add_subcommand(name, help)->fallthrough()->callback([&out, words, run] {
       out.job = [words, run](const options& how) { return run(how, *words); };
     });
     command->add_option("DATA-DIR", words->directory, "Its directory, or a backup of it")
       ->required();
     add_data_key(*command, words->data_key);
-    return std::pair{command, words};
+    return command;
   };
-  for (auto& [command, words] :
+  for (auto command :
        {add("stats", "Counts what there is, by kinds of rows (docs/internals/disk.md)", stats),
         add("check", "Looks whether everything is there and fits together", check)})
     command->add_flag("--without-files", words->without_files,
                       "Does not look for users' files, which a node with --files has elsewhere");
-  auto [dumped, words] = add("dump", "Prints a conversation, one JSON object per line", dump);
-  dumped
+  add("dump", "Prints a conversation, one JSON object per line", dump)
     ->add_option("CONVERSATION", words->conversation,
                  "Its id, key:KEY, or USER,USER for a direct chat")
     ->required();
