@@ -62,6 +62,11 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
 
 void file_replicator::on(put_piece&& x) {
   upload_key key{x.user, x.file};
+  if (!x.unnamed && banned_since(x.file.hash_bytes(), shard_of(x.user))) {
+    uploads_.erase(key);
+    files_.drop(key);
+    return out_->answer(x.from, wire::make_error(ec::bad_file, "an operator has banned this file"));
+  }
   auto only_asks = x.data.empty() && x.file.size != 0;
   if (x.kept && (has_bucket() ? only_asks : files_.has(x.file)))
     return out_->inboxes.push_back({x.user, file_held{x.from, x.file}});
@@ -213,7 +218,10 @@ void file_replicator::check_some(moment now, file_replicator_actions& out) {
 void file_replicator::check_next() {
   auto key = checks_.front();
   checks_.pop_front();
-  auto& x = uploads_.at(key);
+  auto found = uploads_.find(key);
+  if (found == uploads_.end() || !found->second.check)
+    return; // The upload was dropped or replaced while it waited.
+  auto& x = found->second;
   x.used_at = now_.steady;
   status result;
   if (x.check->step(result))

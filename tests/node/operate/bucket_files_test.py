@@ -137,6 +137,15 @@ class OnOneNode(Case):
         self.assertIn("the bucket keeps old versions", said.stdout, said.stderr)
         self.assertEqual((self.objects(), files_on(self.node)), ([], []))
 
+    def test_a_banned_file_that_is_uploaded_without_its_hash_leaves_no_bytes(self):
+        self.start(*IN_S3)
+        self.node.ctl("erase", "file", hashlib.sha256(b"forbidden").hexdigest(), "--yes")
+        said = self.node.ask("POST", "/v1/files", b"forbidden", self.ada)
+        self.assertEqual(said.json["code"], "bad_file")
+        on_disk = [x for x in (data_of(self.node) / "files").rglob("*")
+                   if x.is_file() and b"forbidden" in x.read_bytes()]
+        self.assertEqual((self.objects(), on_disk), ([], []))
+
     def test_erasing_warns_if_the_store_does_not_tell_of_versions(self):
         self.s3 = self.enterContext(Double())
         self.start(*IN_S3)
