@@ -24,6 +24,24 @@ BOOST_AUTO_TEST_CASE(an_acknowledged_message_that_was_left_out) {
   BOOST_TEST(x.faults() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(a_forgery_only_where_the_observer_could_have_seen_a_rejoin) {
+  for (seq_t observed = 1; observed <= 3; ++observed) {
+    parley::checker::checker uut;
+    uut.observes_members(ada, chat);
+    uut.joined(ada, chat, 1);
+    uut.joined(bob, chat, 1);
+    uut.left(bob, chat, 1);
+    for (seq_t seq = 1; seq <= 3; ++seq) {
+      uut.delivered(bob, chat, seq, eve, 0, body(0));
+      if (seq <= observed)
+        uut.delivered(ada, chat, seq, eve, 0, body(0));
+    }
+    auto x = uut.finish();
+    BOOST_TEST(x.forged == observed - 1);
+    BOOST_TEST(x.missing == 3 - observed);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_message_that_came_twice) {
   auto x = check(with(good(), {gets(bob, 2, ada, 2)}));
   BOOST_TEST(x.duplicated == 1u);

@@ -55,6 +55,10 @@ void checker::left(device_id d, conversation_id c, seq_t last) {
   of(c).left(party_of(d), last);
 }
 
+void checker::observes_members(device_id d, conversation_id c) {
+  of(c).observes_members(party_of(d));
+}
+
 void checker::reads(device_id d, conversation_id c, seq_t seq) {
   of(c).reads(party_of(d).user, seq);
 }

@@ -79,6 +79,10 @@ public:
   /// `d` sees nothing after `last` any more, unless it joins again.
   void left(device_id d, conversation_id c, seq_t last);
 
+  /// Joins and leaves are reported only as `d` receives them. If its deliveries stall, that is the
+  /// fault, and later deliveries to former members do not count as forged: they may have rejoined.
+  void observes_members(device_id d, conversation_id c);
+
   /// `d` is about to say that its user has read up to `seq`; and the server has
   /// taken that.
   void reads(device_id d, conversation_id c, seq_t seq);

@@ -63,6 +63,10 @@ void conversation::left(const party& who, seq_t last) {
   receipts_.left(who.user, last);
 }
 
+void conversation::observes_members(const party& who) {
+  timeline_.observes_members(who.device);
+}
+
 void conversation::excuse(const party& who) {
   timeline_.excuse(who.device);
   revisions_.excuse(who.device);

@@ -26,6 +26,7 @@ public:
   void delivered(const party& to, seq_t seq, const party& by, uint64_t counter, uint64_t digest);
   void joined(const party& who, seq_t first);
   void left(const party& who, seq_t last);
+  void observes_members(const party& who);
   void excuse(const party& who);
   void closes(user_id user);
   void may_go(seq_t before);

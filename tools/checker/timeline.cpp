@@ -124,6 +124,10 @@ void timeline::left(device_id d, seq_t last) {
     found->second.last = last;
 }
 
+void timeline::observes_members(device_id d) {
+  observer_ = d;
+}
+
 void timeline::excuse(device_id d) {
   members_.erase(d);
 }
@@ -290,21 +294,30 @@ void timeline::prune() {
 // -- the end ------------------------------------------------------------------------
 
 bool timeline::drained() const {
-  return std::all_of(members_.begin(), members_.end(), [this](const auto& x) {
-    auto& [d, m] = x;
-    if (!m.holes.empty() && m.holes.front() <= end_of(m))
-      return false;
-    auto next = m.next;
-    while (next != 0 && next <= end_of(m) && !owes(d, m, next))
-      ++next;
-    return next == 0 || next > end_of(m);
-  });
+  return std::ranges::all_of(members_,
+                             [this](const auto& x) { return drained(x.first, x.second); });
+}
+
+bool timeline::drained(device_id d, const member& m) const {
+  if (!m.holes.empty() && m.holes.front() <= end_of(m))
+    return false;
+  auto next = m.next;
+  while (next != 0 && next <= end_of(m) && !owes(d, m, next))
+    ++next;
+  return next == 0 || next > end_of(m);
+}
+
+bool timeline::knows_members_at(seq_t seq) const {
+  auto observer = observer_ ? members_.find(*observer_) : members_.end();
+  return observer == members_.end() || seq < observer->second.next
+         || drained(observer->first, observer->second);
 }
 
 void timeline::finish() {
   for (auto& [d, m] : members_) {
     for (auto seq : m.beyond)
-      fault(faults_.forged, "stands after the membership", d, seq, 0);
+      if (knows_members_at(seq))
+        fault(faults_.forged, "stands after the membership", d, seq, 0);
     for (auto seq : m.holes)
       if (seq <= end_of(m) && owes(d, m, seq))
         judge(d, seq);

@@ -30,6 +30,7 @@ public:
   void delivered(device_id d, seq_t seq, device_id sender, uint64_t counter, uint64_t digest);
   void joined(device_id d, seq_t first);
   void left(device_id d, seq_t last);
+  void observes_members(device_id d);
   void excuse(device_id d);
   void may_go(seq_t before);
   void trimmed(device_id d, seq_t first);
@@ -96,6 +97,8 @@ private:
   seq_t end_of(const member& m) const noexcept;
   static bool away(const member& m, seq_t seq);
   bool owes(device_id d, const member& m, seq_t seq) const;
+  bool drained(device_id d, const member& m) const;
+  bool knows_members_at(seq_t seq) const;
   void judge(device_id d, seq_t seq);
   void prune();
   void fault(uint64_t& kind, std::string_view what, device_id d, seq_t seq, uint64_t counter);
@@ -109,6 +112,7 @@ private:
   seq_t prune_at_ = 64;
   std::unordered_map<device_id, sender> senders_;
   std::unordered_map<device_id, member> members_;
+  std::optional<device_id> observer_; ///< Joins and leaves are known from its deliveries.
 };
 
 } // namespace parley::checker

@@ -129,6 +129,7 @@ private:
     auto& owner = *x.members.front();
     x.id = room_conversation(owner.user(), owner.device(), nonce);
     world_.witnesses[x.id].owner = &owner;
+    world_.judge.observes_members(owner.device(), x.id);
     world_.judge.joined(owner.device(), x.id, 1);
     auto names = next_names(x);
     for (auto i = x.absent.size(); i < x.invited; ++i)
