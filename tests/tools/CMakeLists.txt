@@ -27,6 +27,7 @@ target_link_libraries(mls-partner PRIVATE parley_mls nlohmann_json::nlohmann_jso
 
 parley_python_test(bench_sheets_test)
 parley_python_test(check_test)
+parley_python_test(static_checks_test)
 parley_python_test(manual_test)
 
 # Fails if a generated page of the manual differs from its sources.

@@ -3,6 +3,7 @@
 import contextlib
 import difflib
 import io
+import math
 import os
 import pathlib
 import subprocess
@@ -11,14 +12,18 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import cast
 
+import cached_checks
 import changes
+import clang_tidy
 import ctest
+import library_checks
 from ctest import BUILD, ROOT, Test
 
 INSTALLED = BUILD / "installed"
 INSTALLERS = ("web/test/install.sh && web/openapi/test/install.sh && web/openapi/test/generate.sh"
               " && tests/node/push/install.sh && tools/sdk/python/install.sh")
 SLOWEST = 20
+CI_MINUTES = 75  # The static checks stop then, well before CI's limit of 90.
 
 phases: dict[str, float] = {}
 
@@ -139,12 +144,27 @@ def check_all() -> None:
     changes.note_green(tree)
 
 
+def check_static(deadline: float = math.inf) -> None:
+    with phase("static checks"):
+        checks = library_checks.CHECKS + clang_tidy.checks_since(clang_tidy.BASELINE)
+        if not cached_checks.run(checks, lambda: time.monotonic() >= deadline):
+            raise Failure("static checks")
+
+
 def check(arguments: list[str]) -> None:
     match arguments:
         case []:
             check_selection(changes.select_with_quick)
         case ["--all"]:
             check_all()
+        case ["--static"]:
+            with installation():
+                build("parley_generated")
+            check_static()
+        case ["--ci"]:
+            deadline = time.monotonic() + 60 * CI_MINUTES
+            check_all()
+            check_static(deadline)
         case ["--changed"]:
             check_selection(changes.select)
         case ["--record"]:

@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+"""A static check is skipped only after it has passed on the same content."""
+import contextlib
+import io
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tools/checks"))
+
+import cached_checks  # noqa: E402
+import library_checks  # noqa: E402
+
+
+class Cache(unittest.TestCase):
+    def setUp(self):
+        self.place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.enterContext(mock.patch.object(cached_checks, "CACHE", self.place / "cache"))
+        self.output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        self.source, self.runs = self.place / "source", self.place / "runs"
+        self.source.write_text("good")
+        self.runs.touch()
+
+    def passes(self, script, *limit):
+        command = ["sh", "-c", f"cd {self.place}; printf x >>runs; {script}"]
+        return cached_checks.run([cached_checks.Check(
+            "sample", command, lambda: cached_checks.digest([self.source]))], *limit)
+
+    def test_a_pass_is_recorded_and_a_failure_is_not(self):
+        for content, runs in ("good", 1), ("good", 1), ("bad", 2), ("bad", 3), ("good", 3):
+            self.source.write_text(content)
+            self.assertEqual(self.passes("grep good source"), content == "good")
+            self.assertEqual(len(self.runs.read_text()), runs)
+
+    def test_content_that_was_edited_during_the_check_is_checked_again(self):
+        for _ in range(2):
+            self.source.write_text("bad")
+            self.passes("echo good >source")
+        self.assertEqual(self.runs.read_text(), "xx")
+
+    def test_the_time_limit_stops_a_check_and_the_next_run_repeats_it(self):
+        script = "grep -q xx runs || tail -f /dev/null"
+        self.assertTrue(self.passes(script, lambda: self.runs.read_text() == "x"))
+        self.assertIn("the next run checks sample", self.output.getvalue())
+        self.assertTrue(self.passes(script))
+        self.assertEqual(self.runs.read_text(), "xx")
+
+
+class Libraries(unittest.TestCase):
+    def test_the_inputs_of_each_library_include_its_sources(self):
+        with mock.patch.object(library_checks, "digest", lambda paths: {x.suffix for x in paths}):
+            suffixes = {x.name: x.inputs() for x in library_checks.CHECKS}
+        for name, suffix in (("swift", ".swift"), ("kotlin", ".kt"), ("dart", ".dart"),
+                             ("react-native", ".tsx")):
+            self.assertIn(suffix, suffixes[f"libraries/{name}"])
+
+
+class ClangTidy(unittest.TestCase):
+    """In a small repository whose first commit has findings in old.cpp and old.hpp."""
+
+    def setUp(self):
+        self.place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.clone = self.place / "clone"
+        shutil.copytree(ROOT / "tools/checks", self.clone / "tools/checks")
+        for name in ".clang-tidy", ".gitignore":
+            shutil.copy(ROOT / name, self.clone)
+        self.write("CMakeLists.txt", "cmake_minimum_required(VERSION 3.25)\nproject(x CXX)\n"
+                   "set(CMAKE_EXPORT_COMPILE_COMMANDS ON)\nadd_library(x old.cpp edited.cpp)")
+        self.write("old.hpp", "void OldHeader();")
+        self.write("old.cpp", "void OldSource();")
+        self.write("edited.cpp", "")
+        subprocess.run("git init -q && git add . && git -c user.name=x -c user.email=x@example.org "
+                       "commit -qm first && git tag 1b8bcb04", shell=True, cwd=self.clone,
+                       check=True)
+
+    def write(self, name, text):
+        (self.clone / name).write_text(f"{text}\n")
+
+    def assert_finds(self, *names):
+        done = subprocess.run([self.clone / "tools/checks/clang_tidy.py", "HEAD"], text=True,
+                              env={**os.environ, "XDG_CACHE_HOME": str(self.place / "cache")},
+                              stdout=subprocess.PIPE, check=False)
+        self.assertCountEqual(re.findall(r"case style for function '(\w+)'", done.stdout), names)
+        self.assertEqual(done.returncode, 1 if names else 0, done.stdout)
+        return done.stdout
+
+    def test_it_reports_on_changed_sources_and_new_headers(self):
+        self.write("edited.cpp", '#include "old.hpp"\n#include "new.hpp"\nvoid InSource();')
+        self.write("new.hpp", "#pragma once\nvoid InHeader();")
+        self.write("unused.hpp", "#pragma once\nvoid InUnusedHeader();")
+        self.assert_finds("InSource", "InHeader", "InUnusedHeader")
+
+    def test_a_pass_holds_in_another_clone_until_an_included_header_changes(self):
+        self.write("edited.cpp", '#include "new.hpp"')
+        self.write("new.hpp", "void good();")
+        self.assertIn("cached: 0", self.assert_finds())
+        self.clone = self.clone.rename(self.place / "another")
+        shutil.rmtree(self.clone / "build")
+        self.assertIn("cached: 1", self.assert_finds())
+        self.write("new.hpp", "void Bad();")
+        self.assert_finds("Bad")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,108 @@
+"""Runs slow static checks, and skips those that have passed on the same content."""
+
+import contextlib
+import enum
+import hashlib
+import os
+import pathlib
+import signal
+import subprocess
+import tempfile
+import threading
+import time
+from collections.abc import Callable, Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import NamedTuple
+
+from ctest import ROOT
+
+CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache",
+                     "parley/checks")
+POLL_SECONDS = 0.1
+CLEANUP_SECONDS = 20  # Between SIGTERM and SIGKILL.
+
+
+class Check(NamedTuple):
+    name: str
+    command: Sequence[str]
+    inputs: Callable[[], str]  # Returns a digest of everything that can change the result.
+
+
+class Outcome(enum.Enum):
+    PASSED = "passed"
+    CACHED = "cached"
+    FAILED = "failed"
+    UNCHECKED = "unchecked"
+
+
+def digest(paths: Iterable[pathlib.Path], *settings: str) -> str:
+    """Hashes files and settings. The result does not depend on the location of the checkout."""
+    files = sorted(f"{x} {hashlib.sha256(x.read_bytes()).hexdigest()}".replace(str(ROOT), "")
+                   for x in paths if x.is_file())
+    text = "\n".join([*files, *settings]).replace(str(ROOT), "")
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+def last_passed(check: Check) -> float:
+    """Returns when the check last passed on any content, or 0."""
+    records = CACHE / check.name
+    return records.stat().st_mtime if records.exists() else 0
+
+
+def terminate(process: subprocess.Popen[bytes]) -> None:
+    """Ends the process and its children."""
+    for number in signal.SIGTERM, signal.SIGKILL:
+        with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
+            os.killpg(process.pid, number)
+            process.wait(CLEANUP_SECONDS)
+
+
+def execute(check: Check, must_stop: Callable[[], bool]) -> Outcome:
+    begun = time.monotonic()
+    with (tempfile.TemporaryFile("w+", errors="replace") as output,
+          subprocess.Popen(check.command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output,
+                           stderr=output, process_group=0) as process):
+        while process.poll() is None:
+            if must_stop():
+                terminate(process)
+                return Outcome.UNCHECKED
+            time.sleep(POLL_SECONDS)
+        if process.returncode != 0:
+            output.seek(0)
+            print(f"{output.read()}check: {check.name} FAILED")
+            return Outcome.FAILED
+    print(f"check: {check.name} passed in {time.monotonic() - begun:.0f} s")
+    return Outcome.PASSED
+
+
+def run_one(check: Check, must_stop: Callable[[], bool]) -> Outcome:
+    inputs = check.inputs()
+    record = CACHE / check.name / digest([], inputs, *check.command)
+    if record.exists():
+        return Outcome.CACHED
+    if must_stop():
+        return Outcome.UNCHECKED
+    outcome = execute(check, must_stop)
+    if outcome is Outcome.PASSED and check.inputs() == inputs:  # No file was edited meanwhile.
+        record.parent.mkdir(parents=True, exist_ok=True)
+        record.touch()
+    return outcome
+
+
+def run(checks: Sequence[Check], is_out_of_time: Callable[[], bool] = lambda: False) -> bool:
+    """Starts the checks in their order, one per core. Returns whether none has failed."""
+    interrupted = threading.Event()
+
+    def must_stop() -> bool:
+        return interrupted.is_set() or is_out_of_time()
+
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        try:
+            outcomes = list(pool.map(lambda x: run_one(x, must_stop), checks))
+        finally:
+            interrupted.set()
+    for check, outcome in zip(checks, outcomes):
+        if outcome is Outcome.UNCHECKED:
+            print(f"check: out of time; the next run checks {check.name}")
+    print("check: static checks", ", ".join(f"{x.value}: {outcomes.count(x)}" for x in Outcome))
+    return Outcome.FAILED not in outcomes
