@@ -15,6 +15,7 @@ from ports import free_port
 
 BIN = os.environ["PARLEY_BIN"]
 PARLEYD = os.path.join(BIN, "parleyd")
+LOGS = os.environ.get("PARLEY_LOGS")  # The folder in which a campaign keeps the logs of nodes.
 PATIENCE = 60  # Seconds.
 
 
@@ -47,7 +48,8 @@ class Node:
 
     def start(self) -> None:
         ports: dict[str, int] = {}
-        with tempfile.TemporaryFile("a+") as log:
+        with tempfile.NamedTemporaryFile("a+", prefix=f"node-{self.port}-", suffix=".log",
+                                         dir=LOGS, delete=LOGS is None) as log:
             self.process = subprocess.Popen(
                 [self.program, "--data-dir", f"{self.place.name}/data",
                  "--listen", f"127.0.0.1:{self.port}",

@@ -63,6 +63,9 @@ child_process::child_process(std::vector<std::string> command,
 
 child_process::~child_process() {
   kill();
+  if (auto logs = std::getenv("PARLEY_LOGS")) // A campaign keeps them.
+    if (auto log = err(); !log.empty())
+      std::ofstream{std::string{logs} + "/process-" + std::to_string(pid_) + ".log"} << log;
 }
 
 void child_process::signal(int which) {

@@ -7,6 +7,8 @@
 #   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks,
 #                                                firefox, delays, operating, mls, zones
 #   sudo tools/checks/campaigns.sh release       the packages; it runs only when it is named
+#
+# A group that fails leaves its output and its nodes' logs in build/campaigns.
 set -eu
 cd "$(dirname "$0")/../.."
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
@@ -145,6 +147,18 @@ fuzzers() {
   done
 }
 
+with_logs() { # GROUP
+  mkdir -p build/campaigns
+  logs=$(mktemp -d "$PWD/build/campaigns/$1-XXXXXX")
+  { PARLEY_LOGS=$logs tools/checks/campaigns.sh "$1" 2>&1 && touch "$logs/passed"; } | tee "$logs/output"
+  [ -e "$logs/passed" ] || { echo "campaign: $1 FAILED; its logs are in $logs" >&2 && exit 1; }
+  rm -r "$logs"
+}
+
+if [ $# -gt 0 ] && [ -z "${PARLEY_LOGS-}" ]; then
+  with_logs "$1"
+  exit
+fi
 case ${1-} in
   nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls | zones) "$1" ;;
   operating) tools/checks/operating.sh ;;

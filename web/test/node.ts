@@ -2,7 +2,7 @@
 
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -34,12 +34,15 @@ export class Node {
   async start(...further: string[]): Promise<this> {
     this.port ||= await takePort(); // One that the kernel chooses may go to another test while this node is down.
     const monitoring = this.options.includes("--http-listen") ? [] : ["--http-listen", "none"];
+    const logs = process.env.PARLEY_LOGS; // A campaign keeps them.
+    const log = openSync(logs ? `${logs}/node-${this.port}.log` : "/dev/null", "a");
     const { stdout } = this.process = spawn(program("parleyd"), [
       "--data-dir", this.dataDir, "--listen", `127.0.0.1:${this.port}`,
       "--admin-listen", "127.0.0.1:0", ...monitoring, ...this.options, ...further,
-    ], { stdio: ["ignore", "pipe", "ignore"], env: { ...process.env, ...this.environment } });
+    ], { stdio: ["ignore", "pipe", log], env: { ...process.env, ...this.environment } });
+    closeSync(log);
     const ports = new Map<string | undefined, number>();
-    for await (const line of createInterface(stdout)) {
+    for await (const line of createInterface(stdout!)) {
       const [, what, port] = /(\w+) on .*127\.0\.0\.1:(\d+)/.exec(line) ?? [];
       ports.set(what, Number(port));
       if (ports.has("clients") && ports.has("parleyctl")) {
