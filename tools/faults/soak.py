@@ -7,8 +7,9 @@
 The load comes in stretches, each a swarm of its own (scenario mixed) on the same
 growing data; its clients count what was lost, duplicated, reordered or missing. In the
 middle of every second stretch the node is killed -9 and started again; after every
-third one it drains and starts anew. Memory and open files are looked at every five
-seconds. Ends at the first promise that was not kept. Writes OUT/soak.jsonl, a line for
+third one it drains and starts anew. Memory and open files are measured at the end of
+each stretch, beside the block cache and the memtables, which fill as the process ages.
+Ends at the first promise that was not kept. Writes OUT/soak.jsonl, a line for
 each stretch, and OUT/soak.md.
 """
 import argparse
@@ -16,15 +17,18 @@ import json
 import os
 import sys
 import time
+import urllib.request
 from collections.abc import Sequence
 from typing import Any
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "bench"))
 from nodes import Node, swarm  # noqa: E402
+from reserved_ports import free_port  # noqa: E402
 
 LOOK_EVERY = 5  # Seconds.
+MONITORING = f"127.0.0.1:{free_port()}"
 COLUMNS = ("stretch", "what", "messages", "deliveries", "lost", "p50 ms", "p99 ms", "memory MiB",
-           "files", "data MiB")
+           "cache MiB", "memtables MiB", "files", "data MiB")
 
 
 def open_files(node: Node) -> int:
@@ -36,24 +40,29 @@ def data_mib(node: Node) -> float:
                for where, _, names in os.walk(node.data) for name in names) / 2**20
 
 
+def metric_mib(name: str) -> float:
+    with urllib.request.urlopen(f"http://{MONITORING}/metrics") as page:
+        return next(float(x.split()[-1]) for x in page if x.startswith(name.encode())) / 2**20
+
+
 def stretch(node: Node, number: int, given: argparse.Namespace) -> dict[str, Any]:
     """One swarm on a node that may be killed meanwhile; what came of it."""
     kill = number % 2 == 0
     process, result = swarm([node], "--scenario", "mixed", "--users", str(given.users), "--rate",
                             str(given.rate), "--seconds", str(given.minutes * 60))
     kill_at = time.time() + given.minutes * 30
-    memory = []
     while process.poll() is None:
         if kill and time.time() >= kill_at:
             node.kill()
             node.start()
             kill = False
-        memory.append(node.memory_mib())
         time.sleep(LOOK_EVERY)
     with open(result) as file:
         found = json.load(file)
     found.update(stretch=number, what="killed" if number % 2 == 0 else "",
-                 status=process.returncode, memory_mib=sorted(memory)[len(memory) // 2],
+                 status=process.returncode, memory_mib=node.memory_mib(),
+                 cache_mib=metric_mib("parley_store_cache_bytes"),
+                 memtable_mib=metric_mib("parley_store_memtable_bytes"),
                  files=open_files(node), data_mib=data_mib(node))
     return found
 
@@ -62,7 +71,8 @@ def row(x: dict[str, Any]) -> tuple[str | int, ...]:
     wrong = sum(x[what] for what in ("lost", "missing", "duplicated", "reordered"))
     return (x["stretch"], x["what"], f'{x["acked"]:,}', f'{x["delivered"]:,}', wrong,
             f'{x["latency_us"]["p50"] / 1000:.1f}', f'{x["latency_us"]["p99"] / 1000:.1f}',
-            f'{x["memory_mib"]:.0f}', x["files"], f'{x["data_mib"]:.0f}')
+            *(f"{x[what]:.0f}" for what in ("memory_mib", "cache_mib", "memtable_mib")),
+            x["files"], f'{x["data_mib"]:.0f}')
 
 
 def soak(node: Node, count: int, given: argparse.Namespace) -> None:
@@ -94,7 +104,7 @@ def main() -> None:
     count = round(given.hours * 60 / given.minutes) if given.hours else given.stretches
     os.makedirs(given.out)
     node = Node(given.out, 1)
-    node.start()
+    node.start("--http-listen", MONITORING)
     try:
         soak(node, count, given)
     finally:
