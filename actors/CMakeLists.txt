@@ -2,8 +2,8 @@ include(core/net/libraries.cmake)
 
 # Decisions without actors: std and schema only, and what Unicode says of words. Each subject is a
 # library of its own, so that its tests need no other one.
-parley_library(parley_mail core/base/*.cpp core/mail/*.cpp core/policy/*.cpp core/telemetry/*.cpp
-  core/timeline/*.cpp)
+parley_library(parley_mail core/access/*.cpp core/base/*.cpp core/mail/*.cpp core/policy/*.cpp
+  core/telemetry/*.cpp core/timeline/*.cpp)
 target_include_directories(parley_mail PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_mail PUBLIC parley_schema parley_words
   PRIVATE parley_sealing CapnProto::capnp PkgConfig::ICU)

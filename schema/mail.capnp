@@ -34,7 +34,7 @@ struct Mail $variant("") {
   }
 }
 
-struct Origin {
+struct Origin $rule("derive_caller_kind") {
   session @0 :UInt64;
   user @1 :Id;
   device @2 :UInt64;
@@ -47,8 +47,8 @@ struct Origin {
   refusal @11 :Text $sparse;
   quiet @5 :Bool;
   # Sends requests only; the inbox does not know the session.
-  scopes @6 :UInt16 = 65535 $with("quiet");
-  # What it may do, if it came with an API key.
+  scopes @6 :UInt16 = 65535 $byHand;
+  # Those of an API key. 65535: there is no key, or it acts for the user with the scope `act`.
   actor @7 :Text $with("quiet");
   # Name of the service that acts for the user.
   file @8 :Client.Cursor $with("quiet");

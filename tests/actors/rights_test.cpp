@@ -1,3 +1,4 @@
+#include "actors/core/access/access_table.hpp"
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/session/requests.hpp"
 #include "schema/limits/engine.hpp"
@@ -16,14 +17,13 @@ BOOST_AUTO_TEST_SUITE(rights_suite)
 using namespace parley;
 using namespace parley::core;
 
-// Every request as everybody: what the table of requests and that of permissions say is what a
-// node does.
+// The roles of a room, and what strangers learn. tests/node/access has the matrix of all callers.
 
 namespace {
 
-enum class asking_as { nobody, stranger, member, admin, owner, service };
+enum class asking_as { nobody, stranger, member, admin, owner };
 
-constexpr std::array<std::string_view, 6> names{"", "eve", "mia", "ada", "olga", "service"};
+constexpr std::array<std::string_view, 5> names{"", "eve", "mia", "ada", "olga"};
 
 constexpr uint64_t number = 77;
 
@@ -36,7 +36,7 @@ struct place {
 
 /// An open room of olga, its owner, ada, an admin, and mia and kit, who are members.
 struct node_with_room : client_fixture {
-  std::array<caf::io::connection_handle, 6> people;
+  std::array<caf::io::connection_handle, 5> people;
   place at;
 
   node_with_room() {
@@ -44,7 +44,6 @@ struct node_with_room : client_fixture {
     dir->search = dir->notices = dir->sealing = dir->strangers.directory = true;
     for (auto name : {"eve", "mia", "ada", "olga", "kit"})
       tokens[name] = import(name);
-    tokens["service"] = import_service();
     people[0] = connect();
     say(people[0], 1, wire::hello{});
     for (size_t i = 1; i < names.size(); ++i)
@@ -59,29 +58,6 @@ struct node_with_room : client_fixture {
     at.message =
       std::get<wire::sent>(answer(kit, wire::send{at.room, {}, 1, 0, {{}, "words"}})).seq;
     answer(kit, wire::grow{at.room, {}, 7, wire::grow_step::piece, 0, {{}, "half"}, true});
-  }
-
-  /// Logs in with an API key of the service that has only this scope.
-  caf::io::connection_handle log_in_by_key(size_t scope_bit) {
-    auto line = connect();
-    say(line, 1, wire::hello{});
-    auto let_in = answer(line, wire::quiet_login{{"service", {}, scope::names[scope_bit], {}}});
-    BOOST_REQUIRE(std::holds_alternative<wire::session>(let_in));
-    return line;
-  }
-
-  /// The token of each of its API keys is the name of the key's scope.
-  std::string import_service() {
-    auto token = make_token();
-    record::account account{"service", record::role::service, {}, {}, 1};
-    account.devices.push_back({device_id{1}, hash_token(token), 1, true});
-    for (size_t bit = 0; auto name : scope::names)
-      account.keys.push_back(
-        {std::string{name}, hash_token(name), static_cast<scopes>(1 << bit++), 1});
-    effect change;
-    change.put(keys::account(user_of("service")), record::encode(account));
-    BOOST_REQUIRE(disk->write({&change, 1}).ok());
-    return token;
   }
 
   wire::server_body answer(caf::io::connection_handle who, const wire::client_body& what) {
@@ -306,83 +282,26 @@ const std::vector<probe> probes{
   {[](auto at) { return wire::set_roster{at.room, "room"}; }},
 };
 
-/// The room here has an owner and no tenant. typed_rooms_test.cpp has rooms for these.
-bool needs_other_room(const wire::client_body& what) {
-  return wire::is_any<wire::add_outsiders, wire::set_roster>(what);
-}
-
-bool may(asking_as who, const wire::client_body& what, const std::optional<permission>& in_room) {
-  auto role =
-    static_cast<wire::room_role>(static_cast<int>(who) - static_cast<int>(asking_as::member));
-  if (row_of(what).own_device && who == asking_as::service)
-    return false;
-  if (wire::is_any<wire::annotate>(what)) // A member only removes the preview of an own message.
-    return who == asking_as::service;
-  switch (row_of(what).whose) {
-    case right::anyone:
-      return true;
-    case right::stranger:
-      return who == asking_as::nobody;
-    case right::user: // Operators close a service.
-      return who != asking_as::nobody
-             && !(who == asking_as::service && std::holds_alternative<wire::close_account>(what));
-    case right::member:
-      if (who == asking_as::service)
-        return in_room == permission::write;
-      return who >= asking_as::member && (!in_room || core::may(role, *in_room));
-    case right::service: // These have logged in for pushes, too. Only API keys read.
-      return who == asking_as::service && !std::holds_alternative<wire::act_for>(what)
-             && row_of(what).scopes != scope::read && !needs_other_room(what);
-  }
-  return false;
-}
-
 } // namespace
 
-BOOST_AUTO_TEST_CASE(every_request_is_everybodys_whom_the_table_names_and_nobody_elses) {
-  const std::set<ec> refusals{ec::login_first, ec::forbidden, ec::not_member,
-                              ec::unknown_conversation, ec::unknown_message};
-  for (auto who : {asking_as::nobody, asking_as::stranger, asking_as::member, asking_as::admin,
-                   asking_as::owner, asking_as::service})
+BOOST_AUTO_TEST_CASE(each_request_in_a_room_needs_its_permission) {
+  using wire::room_role;
+  const std::set<ec> refusals{ec::forbidden, ec::not_member, ec::unknown_conversation,
+                              ec::unknown_message};
+  for (auto [who, role] : {std::pair{asking_as::member, room_role::member},
+                           {asking_as::admin, room_role::admin},
+                           {asking_as::owner, room_role::owner}})
     for (auto& x : probes) {
+      if (!x.what)
+        continue;
       node_with_room node;
       auto what = x.make(node.at);
       auto code = node.outcome(who, what);
-      auto permission_name = x.what ? permissions[static_cast<size_t>(*x.what)].name : "";
-      BOOST_TEST(!refusals.contains(code) == may(who, what, x.what),
-                 request_table[what.index()].name << " " << permission_name << " as '"
-                                                  << names[static_cast<size_t>(who)]
-                                                  << "': " << name_of(code));
+      BOOST_TEST(!refusals.contains(code) == may(role, *x.what),
+                 row_of(what).name << " " << permissions[static_cast<size_t>(*x.what)].name
+                                   << " as " << names[static_cast<size_t>(who)] << ": "
+                                   << name_of(code));
     }
-}
-
-BOOST_AUTO_TEST_CASE(an_api_key_may_do_what_its_one_scope_names_in_a_room_that_it_is_not_in) {
-  const std::set<ec> refusals{ec::forbidden, ec::not_member, ec::unknown_conversation,
-                              ec::unknown_message};
-  for (size_t bit = 0; bit < scope::names.size(); ++bit) {
-    std::optional<node_with_room> node;
-    caf::io::connection_handle line;
-    for (auto& x : probes) {
-      if (!node)
-        line = node.emplace().log_in_by_key(bit);
-      auto what = x.make(node->at);
-      auto& row = row_of(what);
-      if (row.whose <= right::stranger || wire::is_any<wire::act_for, wire::close_account>(what))
-        continue;
-      if (row.scopes == 1 << bit && wire::is_any<wire::pull, wire::settle>(what))
-        continue; // This node has no dispatcher to answer.
-      auto allowed = wire::is_any<wire::resolve>(what)
-                     || (row.scopes == 1 << bit && x.what != permission::recall_others
-                         && !needs_other_room(what));
-      auto body = node->answer(line, what);
-      auto error = std::get_if<wire::error>(&body);
-      auto code = error == nullptr ? ec::none : error->code;
-      BOOST_TEST(!refusals.contains(code) == allowed,
-                 row.name << " with " << scope::names[bit] << ": " << name_of(code));
-      if (allowed)
-        node.reset(); // It may have changed the room.
-    }
-  }
 }
 
 /// A closed room, a direct chat of others, and an id that nobody has.
@@ -394,8 +313,8 @@ BOOST_AUTO_TEST_CASE(a_stranger_is_told_the_same_of_what_is_hidden_and_of_what_i
   auto chat = std::get<wire::sent>(node.answer(mia, wire::send{{}, "kit", 1, 0, {{}, "hi"}}));
   for (auto& x : probes) {
     auto what = x.make(node.at);
-    if (row_of(what).whose != right::member && !std::holds_alternative<wire::join>(what)
-        && !std::holds_alternative<wire::leave>(what))
+    if (access::rule_for(what).callers.heading != access::sender::member
+        && !std::holds_alternative<wire::join>(what) && !std::holds_alternative<wire::leave>(what))
       continue;
     auto told = [&](conversation_id of) {
       node.answer(eve, x.make({of, 1}));

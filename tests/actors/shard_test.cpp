@@ -7,6 +7,7 @@
 #include "schema/limits/people.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/rows/message_row.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -46,7 +47,7 @@ struct shard_fixture : node_fixture {
     frame bytes =
       wire::encode(wire::client_frame{counter, wire::send{{}, "ada", counter, 0, {{}, "note"}}});
     auto decoded = *wire::decode_client(bytes);
-    auto who = std::make_shared<const origin>(
+    auto who = parley::testing::logged_in(
       origin{session_id{1}, ada, device_id{1}, record::role::person, "ada"});
     room_mail mail{chat, requests{who, {{counter, decoded.body, bytes}}}};
     if (from_peer)

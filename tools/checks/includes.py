@@ -29,7 +29,8 @@ CORE = {"schema", "actors/core/base", "actors/core/net", "actors/core/telemetry"
 SUBJECTS = ("session", "room", "shard")
 CARRIED_OUT = {f"actors/core/{subject}"
                for subject in (*SUBJECTS, "inbox", "mail", "files", "cluster", "web", "webhooks",
-                               "previews", "push", "settings")}
+                               "previews", "push", "settings", "access")}
+ACCESS = CORE | {"actors/core/mail", "actors/core/access"}
 
 # Folder: (folders, libraries). The longest matching folder counts.
 LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
@@ -38,19 +39,19 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
     "actors/core": ({"actors/core/net"}, set()),  # Old names of headers.
     **{folder: (CORE, set()) for folder in CORE - {"schema"}},
     # It shows the table of requests that sessions take.
-    "actors/core/web": ({"schema", "actors/core/net", "actors/core/session", "actors/core/web"},
-                        {"nlohmann"}),
+    "actors/core/web": ({"schema", "actors/core/net", "actors/core/session", "actors/core/web",
+                         "actors/core/access"}, {"nlohmann"}),
     "actors/core/webhooks": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/webhooks"},
                              {"nlohmann"}),
     "actors/core/push": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/push"},
                          {"nlohmann"}),
     "actors/core/previews": (CORE | {"actors/core/mail", "actors/core/previews"}, {"nlohmann"}),
     "actors/core/mail": (CORE | {"actors/core/mail"}, set()),
-    **{f"actors/core/{subject}": (CORE | {"actors/core/mail", f"actors/core/{subject}"}, set())
+    "actors/core/access": (ACCESS, set()),
+    **{f"actors/core/{subject}": (ACCESS | {f"actors/core/{subject}"}, set())
        for subject in SUBJECTS},
     "actors/core/settings": ({"schema", "actors/core/settings"}, set()),
-    "actors/core/inbox": (CORE | {"actors/core/mail", "actors/core/settings", "actors/core/inbox"},
-                          set()),
+    "actors/core/inbox": (ACCESS | {"actors/core/settings", "actors/core/inbox"}, set()),
     **{f"actors/core/{subject}":
        (CORE | {"actors/core/mail", f"actors/core/{subject}", "persistence"}, set())
        for subject in ("files", "cluster")},

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/inbox.hpp"
 
+#include "actors/core/access/authorize.hpp"
 #include "actors/core/base/earliest.hpp"
 #include "actors/core/base/ended_request.hpp"
 #include "actors/core/base/handlers.hpp"
@@ -28,8 +29,8 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       quiet_(state_, io_, devices_),
       logins_(
         state_, io_, devices_, quiet_, [this](auto& which, ec why) { disconnect(which, why); },
-        [this](auto& x, auto& known, auto token, auto resume) {
-          welcome(x, known, std::move(token), std::move(resume));
+        [this](auto& x, origin&& caller, auto& known, auto token, auto resume) {
+          welcome(x, std::move(caller), known, std::move(token), std::move(resume));
         }),
       profile_(state_, io_, presence_),
       closing_(state_, io_, devices_, contacts_,
@@ -184,6 +185,8 @@ void inbox::on(requests&& x) {
     waiting_request waiting{x.from, std::move(item)};
     if (failed())
       io_.refuse(waiting, state_.failure);
+    else if (auto wrong = authorize_forwarded(*x.from, waiting.what.body); wrong != ec::none)
+      io_.refuse(waiting, wrong);
     else if (member_.is_foreign(*x.from))
       member_.turn_away(waiting, [this](const waiting_request& y) { decide(y); });
     else if (!thrown_out && has_policy(waiting))

@@ -176,10 +176,10 @@ private:
   void take_while_ending(const inbox_event& x);
 
   // Devices (inbox_devices.cpp).
-  void welcome(const waiting_request& x, record::device& known, std::string token,
+  void welcome(const waiting_request& x, origin&& caller, record::device& known, std::string token,
                std::vector<wire::cursor> resume);
   void take_back(const origin& from);
-  online_device& attach(const origin& from, record::device& known, bool taken_back);
+  online_device& attach(origin&& caller, record::device& known, bool taken_back);
   void load_cursors(online_device& x);
   void load_cursors(session_id session, query what);
   void learn_cursors(online_device& x, const std::vector<row>& found);

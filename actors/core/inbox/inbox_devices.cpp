@@ -1,4 +1,5 @@
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/inbox/logins/credentials.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -12,8 +13,8 @@ namespace parley::core {
 
 // -- they come ------------------------------------------------------------------------------
 
-void inbox::welcome(const waiting_request& x, record::device& known, std::string token,
-                    std::vector<wire::cursor> resume) {
+void inbox::welcome(const waiting_request& x, origin&& caller, record::device& known,
+                    std::string token, std::vector<wire::cursor> resume) {
   if (state_.device_of(x.from->session) != nullptr)
     on(detach{x.from->session}); // The answer to an earlier login came too late.
   for (auto& other : state_.devices)
@@ -23,7 +24,7 @@ void inbox::welcome(const waiting_request& x, record::device& known, std::string
     }
   if (devices_.rules().second_of(known.kind) == second_login::replace_oldest)
     disconnect(devices_.rivals_of(known.id, known.kind), ec::displaced);
-  auto& added = attach(*x.from, known, false);
+  auto& added = attach(std::move(caller), known, false);
   added.login_request = x.what.number;
   added.token = std::move(token);
   added.resume = std::move(resume);
@@ -33,34 +34,31 @@ void inbox::take_back(const origin& from) {
   auto known = state_.known_device(from.device);
   auto rivals =
     known == nullptr ? std::vector<device_id>{} : devices_.rivals_of(known->id, known->kind);
-  if (known == nullptr || state_.is_online(from.device) || from.confined != state_.is_confined())
+  auto now = state_.admit(current_credential(state_, from), from);
+  now.caller.denied = from.denied; // The session has these until it is told of others.
+  now.caller.signer = from.signer;
+  if (known == nullptr || now.refusal == ec::revoked || state_.is_online(from.device)
+      || from.confined != state_.is_confined())
     state_.out->parcel_for(from.session).close = ec::retry;
-  else if (state_.why_shut_out(from) != ec::none)
+  else if (now.refusal != ec::none)
     state_.out->parcel_for(from.session).close = ec::locked;
   else if (!rivals.empty() && devices_.rules().second_of(known->kind) != second_login::coexist)
     state_.out->parcel_for(from.session).close = ec::displaced; // While nobody led.
   else
-    attach(from, *known, true);
+    attach(std::move(now.caller), *known, true);
 }
 
-online_device& inbox::attach(const origin& from, record::device& known, bool taken_back) {
+online_device& inbox::attach(origin&& caller, record::device& known, bool taken_back) {
   auto away_since = known.last_used;
   sessions_.begin(known, taken_back);
   auto& added = state_.devices.emplace_back();
   added.away_since = away_since;
   added.taken_back = taken_back;
   added.id = known.id;
-  auto who = state_.origin_after(from);
-  who.device = known.id;
-  if (taken_back) { // The session has these until it is told of others.
-    who.denied = from.denied;
-    who.signer = from.signer;
-  }
-  who.lasts = from.lasts;
-  added.who = std::make_shared<const origin>(std::move(who));
+  added.who = std::make_shared<const origin>(std::move(caller));
   added.seeded = known.seeded;
   // The cursors that the device's last connection left may still be on their way to disk.
-  io_.commit({}, [this, session = from.session] {
+  io_.commit({}, [this, session = added.who->session] {
     if (auto arrived = state_.device_of(session))
       load_cursors(*arrived);
   });

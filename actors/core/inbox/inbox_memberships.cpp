@@ -129,7 +129,7 @@ void inbox::leave_one_of_too_many() {
   auto id = state_.places.room_to_leave();
   if (!id || !state_.account)
     return;
-  auto who = std::make_shared<const origin>(state_.origin_after({}));
+  auto who = std::make_shared<const origin>(on_behalf_of(state_.account->name, state_.tenant()));
   auto bytes = wire::encode(wire::client_frame{0, wire::leave{*id}});
   state_.out->rooms.push_back({*id, requests{who, {{0, wire::leave{*id}, bytes}}}});
 }

@@ -37,11 +37,7 @@ bool inbox_state::is_locked() const {
 }
 
 complaint inbox_state::why_shut_out(const origin& from) const {
-  if (!from.tenant.empty() && account && !is_seen_in(*account, from.tenant))
-    return {ec::forbidden, "these credentials do not belong to the tenant that the request names"};
-  if (is_locked())
-    return ec::locked;
-  return tenant_policy.why_closed();
+  return why_locked_out(status_of_account(), from.tenant);
 }
 
 right_set inbox_state::denied() const {
@@ -57,18 +53,27 @@ right_set inbox_state::denied() const {
   return static_cast<right_set>(result | (is_confined() ? denied_to_confined : 0));
 }
 
-origin inbox_state::origin_after(const origin& from) const {
-  auto is_service = account->role == record::role::service;
-  return {.session = from.session,
-          .user = id,
-          .role = account->role,
+account_status inbox_state::status_of_account() const {
+  if (!account)
+    return {.tenant_closed = tenant_policy.why_closed()};
+  return {.user = id,
           .name = account->name,
+          .role = account->role,
+          .tenant = account->tenant,
+          .open = is_open(),
+          .locked = is_locked(),
           .confined = is_confined(),
-          .tenant = is_service && account->tenant.empty() ? from.tenant : account->tenant,
-          .bound = is_service && !account->tenant.empty(),
           .denied = denied(),
-          .token = from.token,
-          .signer = signing->name_of_signer()};
+          .tenant_closed = tenant_policy.why_closed()};
+}
+
+admission inbox_state::admit(const credential& proof, const origin& connection) const {
+  auto status = status_of_account();
+  status.locked = status.locked && proof.what != credential::type::api_key;
+  auto result = make_caller(proof, status, connection.tenant);
+  result.caller.session = connection.session;
+  result.caller.signer = signing->name_of_signer();
+  return result;
 }
 
 effect inbox_state::account_row() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/access/caller.hpp"
 #include "actors/core/inbox/delivery/conversation_list.hpp"
 #include "actors/core/inbox/delivery/list_places.hpp"
 #include "actors/core/inbox/delivery/online_device.hpp"
@@ -84,8 +85,10 @@ struct inbox_state {
   /// Returns the rights that the user lacks.
   right_set denied() const;
 
-  /// Returns who a login as this user is. A service of no tenant is in the one that `from` names.
-  origin origin_after(const origin& from) const;
+  account_status status_of_account() const;
+
+  /// Returns the caller that a connection becomes with this credential.
+  admission admit(const credential& proof, const origin& connection) const;
 
   /// Whether the user reaches nobody outside the conversations that a backend opens.
   bool is_confined() const noexcept {

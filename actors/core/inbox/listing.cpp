@@ -88,8 +88,6 @@ void listing::read_page(const waiting_request& x, keys::entry_kind kind, user_id
 }
 
 void listing::decide(const waiting_request& x, const wire::list_accounts& body) {
-  if (!x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
   read_page(x, keys::entry_kind::user, body.after, rows_of_page(body.limit),
             [this, x](const std::vector<row>& found, user_id next) {
               std::deque<record::account> read;
@@ -120,8 +118,6 @@ void listing::decide(const waiting_request& x, const wire::list_chats& body) {
 
 void listing::list_conversations(const waiting_request& x, const wire::list_rooms& body,
                                  bool direct) {
-  if (!x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
   read_page(x, direct ? keys::entry_kind::chat : keys::entry_kind::room,
             same_bits<user_id>(body.after), rows_of_page(body.limit),
             [this, x, direct](const std::vector<row>& found, user_id next) {

@@ -104,8 +104,6 @@ void notification_feed::tell_webhooks(const record::notification& x) {
 }
 
 void notification_feed::decide(const waiting_request& x, const wire::read_notices& body) {
-  if (!x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
   if (!keeps_)
     return io_.refuse(x, ec::unsupported);
   query page{keys::notices({body.shard}), rows_of_page(body.limit), limits::page_bytes};
@@ -149,8 +147,6 @@ void notification_feed::show(const waiting_request& x,
 }
 
 void notification_feed::decide(const waiting_request& x, const wire::confirm_notices& body) {
-  if (!x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
   effect done;
   for (auto& at : body.notices)
     done.erase(keys::notification(at.time, at.user, at.conversation, at.seq));

@@ -13,6 +13,24 @@ namespace parley {
 
 // -- rules ------------------------------------------------------------------------------------
 
+/// The kind is not transmitted, because releases up to 0.4.0 do not know it.
+bool derive_caller_kind(origin& x) {
+  auto has_scopes = x.scopes != scope::all;
+  if (!x.user)
+    x.kind = caller_kind::anonymous;
+  else if (x.file.seq != 0)
+    x.kind = caller_kind::file_ticket;
+  else if (!x.actor.empty())
+    x.kind = caller_kind::acting_backend;
+  else if (x.role == record::role::service)
+    x.kind = has_scopes ? caller_kind::api_key : caller_kind::service_token;
+  else
+    x.kind = caller_kind::user;
+  if (!has_scopes)
+    x.scopes = x.kind == caller_kind::acting_backend ? scope::act : scope::none;
+  return true;
+}
+
 /// Earlier builds send only what is shown.
 bool truly_covers_shown(receipt& x) {
   x.truly.merge(x.shown);
@@ -46,6 +64,18 @@ std::optional<Row> row_in(capnp::Data::Reader in) {
 } // namespace
 
 // -- requests and commands --------------------------------------------------------------------
+
+bool get_scopes(Origin::Reader in, origin& x) {
+  x.scopes = in.getScopes();
+  return true;
+}
+
+void put_scopes(Origin::Builder out, const origin& x) {
+  auto is_limited = x.kind == caller_kind::acting_backend
+                      ? (x.scopes & scope::act) == 0
+                      : x.kind == caller_kind::api_key || x.scopes != scope::none;
+  out.setScopes(is_limited ? x.scopes : scope::all);
+}
 
 bool get_frames(Requests::Reader in, requests& x) {
   for (auto element : in.getFrames()) {

@@ -38,6 +38,16 @@ private:
 /// What the before-send hook has answered.
 enum class verdict : uint8_t { none, allowed, refused, replaced };
 
+/// How a caller has authenticated. `access/access_table.hpp` says what each kind may send.
+enum class caller_kind : uint8_t {
+  anonymous,      ///< Not logged in.
+  user,           ///< A person.
+  file_ticket,    ///< The holder of a link to one file or profile.
+  service_token,  ///< A service account without an API key.
+  api_key,        ///< A service account, limited to the scopes of its key.
+  acting_backend, ///< A service that acts for a user (`Parley-As`).
+};
+
 /// The connection that asks and the user it is logged in as.
 struct origin {
   session_id session{};
@@ -46,7 +56,7 @@ struct origin {
   record::role role = record::role::person;
   std::string name{};
   bool quiet = false; ///< Sends requests only: the inbox does not know the connection.
-  parley::scopes scopes = scope::all;
+  parley::scopes scopes = scope::none;     ///< Those of an API key, or of an acting backend.
   std::string actor{};                     ///< Name of the service that asks for the user.
   wire::cursor file{};                     ///< All that may be read, if there is one.
   std::string address{};                   ///< Of a connection that is not logged in yet.
@@ -62,6 +72,7 @@ struct origin {
   std::string replacement{}; ///< The hook's text, if its verdict is `replaced`.
   uint64_t token = 0;        ///< The name of the token with which the user `service` came.
   uint64_t signer = 0;       ///< The name of the cluster key behind its tickets, if there is one.
+  caller_kind kind = caller_kind::anonymous;
 
   bool lacks(user_right x) const noexcept {
     return ((denied | (confined ? denied_to_confined : 0)) & set_of(x)) != 0;
@@ -74,17 +85,17 @@ struct origin {
   }
 
   bool is_service() const noexcept {
-    return role == record::role::service;
+    return kind == caller_kind::service_token || kind == caller_kind::api_key;
   }
 
   /// Whether this is a service that came with an API key, which has that scope.
   bool is_backend_with(parley::scopes needed) const noexcept {
-    return is_service() && scopes != scope::all && (scopes & needed) != 0;
+    return kind == caller_kind::api_key && (scopes & needed) != 0;
   }
 
   /// Whether this is a service, or one acts for the user.
   bool is_trusted() const noexcept {
-    return is_service() || !actor.empty();
+    return is_service() || kind == caller_kind::acting_backend;
   }
 
   /// Under which it sends. Who is quiet names what they send, others count it: of one device the
@@ -99,9 +110,12 @@ inline constexpr std::string_view only_backends_read =
 
 /// What the node does in somebody's name, without a connection.
 inline origin on_behalf_of(std::string_view name, std::string_view tenant = {}) {
-  auto role = name == service_name ? record::role::service : record::role::person;
-  return {
-    .user = user_of(name), .role = role, .name = std::string{name}, .tenant = std::string{tenant}};
+  auto is_service = name == service_name;
+  return {.user = user_of(name),
+          .role = is_service ? record::role::service : record::role::person,
+          .name = std::string{name},
+          .tenant = std::string{tenant},
+          .kind = is_service ? caller_kind::service_token : caller_kind::user};
 }
 
 using origin_ptr = std::shared_ptr<const origin>;

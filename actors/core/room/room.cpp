@@ -1,7 +1,9 @@
 #include "actors/core/room/room.hpp"
 
+#include "actors/core/access/authorize.hpp"
 #include "actors/core/base/earliest.hpp"
 #include "actors/core/base/handlers.hpp"
+#include "actors/core/room/room_access.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
@@ -194,6 +196,8 @@ void room::on(requests&& x) {
     waiting_request waiting{x.from, std::move(item), {}, x.read_at};
     if (failed())
       log_.refuse(waiting, state_.failure);
+    else if (auto wrong = authorize_forwarded(*x.from, waiting.what.body); wrong != ec::none)
+      log_.refuse(waiting, wrong);
     else if (backlog_.size() >= limits::backlog)
       log_.refuse(waiting, ec::overloaded);
     else
@@ -463,9 +467,9 @@ bool room::decide_next() {
 
 /// These refusals need no read, so that their time tells nothing either.
 complaint room::why_shut_out(const waiting_request& x) const {
-  if (auto code = state_.why_foreign(x); code != ec::none)
+  if (auto code = why_foreign(state_, x); code != ec::none)
     return {code, code == ec::conflict ? "a room of another tenant has this id" : ""};
-  if (state_.is_hidden_from(x))
+  if (is_hidden_from(state_, x))
     return ec::unknown_conversation;
   if (state_.is_importing() && !std::holds_alternative<wire::import_batch>(x.what.body))
     return {ec::retry, "the conversation is being imported"};

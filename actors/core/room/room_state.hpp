@@ -260,22 +260,8 @@ struct room_state {
   /// How far `member` came, as `asker` may know it.
   record::reach reach_of(user_id member, user_id asker) const;
 
-  /// Returns why the request finds nothing here if the conversation is another tenant's.
-  ec why_foreign(const waiting_request& x) const {
-    return x.from->tenant == tenant ? ec::none : answer_to_other_tenant(x);
-  }
-
-  /// Whether the user may not even learn that there is this conversation. All who were never in
-  /// it get one answer to whatever they ask, and at once. So does what a deleted account still had
-  /// on its way.
-  bool is_hidden_from(const waiting_request& x) const;
-
   /// For operators who follow a message.
   void trace(passed what, const origin& from, seq_t seq, time_us at) const;
-
-private:
-  ec answer_to_other_tenant(const waiting_request& x) const;
-  bool is_open_to_service(const waiting_request& x) const;
 };
 
 } // namespace parley::core

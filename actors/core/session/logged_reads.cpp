@@ -1,34 +1,32 @@
 #include "actors/core/session/logged_reads.hpp"
 
+#include "actors/core/access/access_table.hpp"
 #include "actors/core/session/request_route.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
 
 namespace parley::core {
 
-namespace {
-
-/// Whether the request reads the messages of its conversation, or opens them to others.
-bool reads_conversation(const wire::client_body& x) {
-  if (auto change = std::get_if<wire::change_room>(&x))
-    return change->history == wire::history_access::all;
-  return wire::is_any<wire::read_history, wire::read_versions, wire::search, wire::get_file,
-                      wire::export_page, wire::list_reactions, wire::list_files>(x);
-}
-
-} // namespace
-
 std::optional<read_line> read_in(const origin& who, const wire::client_body& x) {
-  if (wire::is_any<wire::act_for, wire::issue_token>(x))
-    return read_line{who.name, who.key, {}, normalize_name(named_user(x)).value_or("")};
-  if (auto asked = std::get_if<wire::get_case>(&x))
-    return read_line{who.name, who.key, asked->conversation};
-  if (!who.is_backend_with(scope::read))
-    return std::nullopt;
-  if (auto pull = std::get_if<wire::pull>(&x))
-    return read_line{who.name, who.key, {}, {}, pull->feed};
-  if (reads_conversation(x))
-    return read_line{who.name, who.key, *wire::conversation_of(x)};
+  auto reads_all = who.is_backend_with(scope::read);
+  switch (access::rule_for(x).logged) {
+    case access::logs_user:
+      return read_line{who.name, who.key, {}, normalize_name(named_user(x)).value_or("")};
+    case access::logs_feed:
+      return read_line{who.name, who.key, {}, {}, std::get<wire::pull>(x).feed};
+    case access::logs_case:
+      return read_line{who.name, who.key, std::get<wire::get_case>(x).conversation};
+    case access::logs_sharing:
+      if (std::get<wire::change_room>(x).history != wire::history_access::all)
+        break;
+      [[fallthrough]];
+    case access::logs_messages:
+      if (reads_all)
+        return read_line{who.name, who.key, *wire::conversation_of(x)};
+      break;
+    case access::unlogged:
+      break;
+  }
   return std::nullopt;
 }
 

@@ -2,7 +2,6 @@
 
 #include "actors/core/policy/word_filter.hpp"
 #include "actors/core/session/app_fields.hpp"
-#include "actors/core/session/requests.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/messages.hpp"
@@ -44,25 +43,6 @@ complaint check_role(const wire::typed_role& x) {
 }
 
 } // namespace
-
-complaint check_tenant(const origin& who, const wire::client_body& x) {
-  auto words = std::holds_alternative<wire::put_words>(x) ? &std::get<wire::put_words>(x)
-                                                          : std::get_if<wire::ask_words>(&x);
-  auto batch = std::get_if<wire::import_batch>(&x);
-  auto name = std::get_if<wire::resolve>(&x);
-  if (words != nullptr && words->type.empty() && who.tenant.empty())
-    return {ec::malformed, "a word list belongs to a tenant or to a room type: name one of them"};
-  if (!who.bound)
-    return ec::none;
-  if (row_of(x).unbound || (words != nullptr && !words->type.empty())
-      || (name != nullptr && name->text.starts_with(no_tenant_mark))
-      || (batch != nullptr && !batch->outsiders.empty()))
-    return {ec::forbidden, "this needs an API key that is not bound to a tenant"};
-  if (batch != nullptr && batch->room) // The answer would tell whether another tenant has it.
-    return {ec::forbidden,
-            "a key that is bound to a tenant imports rooms by their keys, not by ids"};
-  return ec::none;
-}
 
 complaint check_tenant_name(std::string_view x) {
   if (is_tenant_name(x))

@@ -10,9 +10,6 @@
 
 namespace parley::core {
 
-/// Returns why a service may not ask this in its tenant, or without one.
-complaint check_tenant(const origin& who, const wire::client_body& x);
-
 complaint check_tenant_name(std::string_view x);
 
 /// `what` says what it names: a room type, a role or a profile.

@@ -1,13 +1,13 @@
 #include "actors/core/session/session.hpp"
 
+#include "actors/core/access/authorize.hpp"
+#include "actors/core/access/forbidden.hpp"
+#include "actors/core/access/name_probing.hpp"
 #include "actors/core/session/app_fields.hpp"
 #include "actors/core/session/keyed_rooms.hpp"
-#include "actors/core/session/policy_check.hpp"
 #include "actors/core/session/request_check.hpp"
 #include "actors/core/session/requests.hpp"
-#include "actors/core/session/user_rights.hpp"
 #include "schema/app_ids.hpp"
-#include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -36,30 +36,7 @@ bool logs_in(const wire::client_body& x) {
   return wire::is_any<wire::login, wire::quiet_login, wire::ticket_login, wire::act_for>(x);
 }
 
-/// What a ticket must name to allow a request; nothing if no ticket does.
-std::optional<wire::cursor> ticket_for(const wire::client_body& x) {
-  if (auto wanted = std::get_if<wire::get_file>(&x))
-    return wire::cursor{wanted->conversation, wanted->seq};
-  auto name = normalize_name(named_user(x));
-  if (name && wire::is_any<wire::ask_profile, wire::get_avatar>(x))
-    return avatar_place(user_of(*name));
-  return std::nullopt;
-}
-
-/// A service that acts for one user may go on to act for another.
-bool may_ask_as_service(const origin& who, const wire::client_body& x) {
-  return std::holds_alternative<wire::act_for>(x) ? who.is_trusted() : who.is_service();
-}
-
-/// Returns a text that names a scope which the API key lacks for the request, or an empty one.
-std::string missing_scope(const origin& who, const wire::client_body& x) {
-  auto acts = !who.actor.empty() || std::holds_alternative<wire::act_for>(x);
-  auto missing = (acts ? scope::act : row_of(x).scopes) & ~who.scopes;
-  for (size_t bit = 0; bit < scope::names.size(); ++bit)
-    if ((missing >> bit & 1) != 0)
-      return "the API key lacks the scope '" + std::string{scope::names[bit]} + "'";
-  return {};
-}
+const origin anonymous_caller{};
 
 } // namespace
 
@@ -212,30 +189,14 @@ void session::welcome(uint64_t number) {
 complaint session::check(const request& x) const {
   if (std::holds_alternative<wire::unknown>(x.body))
     return ec::unsupported;
-  auto whose = row_of(x.body).whose;
-  if (whose > right::stranger && phase_ != phase::logged_in)
-    return ec::login_first;
-  if (whose == right::stranger && phase_ == phase::logged_in && !who_->quiet)
-    return ec::forbidden;
-  if (row_of(x.body).own_device && who_->is_trusted())
-    return {ec::forbidden, "only the devices of people have keys"};
-  if (whose > right::stranger && !allows(x))
-    return {ec::forbidden, missing_scope(*who_, x.body)};
-  if (whose == right::service && row_of(x.body).scopes == scope::read
-      && !who_->is_backend_with(scope::read))
-    return {ec::forbidden, std::string{only_backends_read}};
-  if (whose == right::service && !may_ask_as_service(*who_, x.body))
-    return {ec::forbidden, "only a service may ask this"};
+  if (auto wrong = authorize(phase_ == phase::logged_in ? *who_ : anonymous_caller, x.body);
+      wrong != ec::none)
+    return wrong;
   if (std::holds_alternative<wire::register_account>(x.body) && !node_.registrations)
-    return ec::forbidden;
+    return forbidden("registration is turned off",
+                     "the app's backend or an operator must create the account");
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return {ec::malformed, "a request needs an id other than 0"};
-  if ((who_->confined || who_->denied != 0) && whose > right::stranger)
-    if (auto wrong = check_rights(*who_, x.body); wrong != ec::none)
-      return wrong;
-  if (whose == right::service)
-    if (auto wrong = check_tenant(*who_, x.body); wrong != ec::none)
-      return wrong;
   if (!wire::is_any<wire::register_account, wire::set_profile>(x.body))
     return check_request(x.body);
   auto wrong = check_request(x.body);
@@ -260,20 +221,6 @@ complaint session::check_reserved(const wire::client_body& x) const {
       && !who_->is_service() && !reserved.has(who_->name))
     return {ec::bad_text, "this display name sounds official"};
   return ec::none;
-}
-
-/// Who came with an API key, or a ticket, may not do all that the user may.
-bool session::allows(const request& x) const {
-  if (who_->file.seq != 0)
-    return ticket_for(x.body) == who_->file;
-  if (std::holds_alternative<wire::act_for>(x.body)) // Who gets pushes stays who they are.
-    return who_->quiet && (who_->scopes & (scope::act | scope::rooms)) != 0;
-  if (std::holds_alternative<wire::resolve>(x.body))
-    return who_->is_service();
-  if (who_->scopes == scope::all)
-    return true;
-  auto needed = row_of(x.body).scopes;
-  return needed != scope::none && (who_->scopes & needed) == needed;
 }
 
 /// Whether the client was let in a moment ago, with the same token.

@@ -99,7 +99,6 @@ private:
   complaint check(const request& x) const;
   complaint check_wide(const wire::client_body& x) const;
   complaint check_reserved(const wire::client_body& x) const;
-  bool allows(const request& x) const;
   bool log_read(const wire::client_body& x);
   bool enter_again(const request& x);
   static void replace_body(request& x, const wire::client_body& body);

@@ -51,11 +51,6 @@ std::string_view session::room_key_in(const wire::client_body& x) {
 bool session::take_app_ids(request& x) {
   auto known = node_.id_secret.load();
   auto is_login = wire::login_in(x.body) != nullptr;
-  auto is_keyed_room = std::holds_alternative<wire::create_room>(x.body);
-  if (is_keyed_room && !who_->is_backend_with(scope::rooms)) {
-    refuse(x.number, ec::forbidden, "only an API key with the scope 'rooms' gives a room a key");
-    return false;
-  }
   if (!known && (!is_login || node_.jwt_ids)) {
     await_id_secret(std::move(x));
     return false;

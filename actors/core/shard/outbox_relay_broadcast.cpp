@@ -142,7 +142,8 @@ void outbox_relay::dispatch_page(delivery& x) {
                                                     .device{x.row.conversation.low},
                                                     .role = record::role::service,
                                                     .name = walk.name,
-                                                    .tenant = walk.tenant});
+                                                    .tenant = walk.tenant,
+                                                    .kind = caller_kind::service_token});
   for (auto& [user, name] : x.page) {
     if (!x.missing.contains(user))
       continue;

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/logins.hpp"
 
+#include "actors/core/inbox/logins/credentials.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
@@ -23,13 +24,6 @@ device_id named_by(user_id user, const wire::login& x) {
 
 bool is_quiet(const waiting_request& x) {
   return std::holds_alternative<wire::quiet_login>(x.what.body);
-}
-
-/// The connection ends with its token, also if the device stays.
-waiting_request with_token(const waiting_request& x, std::string_view hash) {
-  auto from = *x.from;
-  from.token = token_name(hash);
-  return {std::make_shared<const origin>(std::move(from)), x.what};
 }
 
 } // namespace
@@ -136,7 +130,7 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
           x, {ec::token_expired, "this device was away for too long; log in with the password"});
       if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
         return io_.refuse(x, wrong);
-      return come_back(state_.account->name == service_name ? with_token(x, wanted) : x, known);
+      return come_back(x, known, wanted);
     }
   if (auto claim =
         read_short_token(*state_.signing, *state_.account, body.token, state_.now.trusted()))
@@ -158,11 +152,12 @@ void logins::login_with_short_token(const waiting_request& x, const short_token_
   if (is_quiet(x))
     return quiet_.let_in_briefly(brief, claim.device);
   if (auto known = state_.known_device(claim.device))
-    return come_back(brief, *known);
+    return come_back(brief, *known, known->token_hash);
   login_with_new_device(brief, *wire::login_in(brief.what.body), claim.device);
 }
 
-void logins::come_back(const waiting_request& x, record::device& known) {
+void logins::come_back(const waiting_request& x, record::device& known,
+                       std::string_view token_hash) {
   auto& body = *wire::login_in(x.what.body);
   if (!is_quiet(x) && !devices_.may_come(known.id, known_devices::kind_of(known, body)))
     return io_.refuse(x, ec::kind_online);
@@ -170,16 +165,23 @@ void logins::come_back(const waiting_request& x, record::device& known) {
   auto by_own_token = x.from->lasts.count() == 0;
   if (known_devices::describe(known, body, by_own_token && !is_quiet(x)) || moved)
     io_.commit(state_.account_row(), [] {});
-  let_in(x, known, {});
+  let_in(x, known, token_hash, {});
 }
 
-void logins::let_in(const waiting_request& x, record::device& known, std::string token) {
+void logins::let_in(const waiting_request& x, record::device& known, std::string_view token_hash,
+                    std::string token) {
+  auto proof = device_credential(*state_.account, known, token_hash);
+  proof.lasts = x.from->lasts;
   if (is_quiet(x))
-    return quiet_.let_in(x, known, std::move(token));
+    return quiet_.let_in(x, known, proof, std::move(token));
+  auto admitted = state_.admit(proof, *x.from);
+  if (admitted.refusal != ec::none)
+    return io_.refuse(x, admitted.refusal);
   auto& body = *wire::login_in(x.what.body);
   // A restore gives numbers out again, so the device does not hold the messages that have them now.
   auto may_resume = body.incarnation.empty() || body.incarnation == state_.signing->incarnation;
-  welcome_(x, known, std::move(token), may_resume ? body.resume : std::vector<wire::cursor>{});
+  welcome_(x, std::move(admitted.caller), known, std::move(token),
+           may_resume ? body.resume : std::vector<wire::cursor>{});
 }
 
 /// Who has one need not have an account yet.
@@ -233,7 +235,7 @@ void logins::login_with_new_device(const waiting_request& x, const wire::login& 
                             [this, x] { io_.refuse(x, ec::kind_online); });
     if (fresh)
       devices_.announce(*known);
-    let_in(x, *known, token);
+    let_in(x, *known, known->token_hash, token);
   });
 }
 
@@ -278,8 +280,6 @@ void logins::replace_password(const waiting_request& x, const std::string& hash)
 }
 
 void logins::decide(const waiting_request& x, const wire::import_account& body) {
-  if (!x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
   if (registering_
       || (state_.account
           && (!state_.is_open() || !state_.account->password_hash.empty()

@@ -17,8 +17,9 @@ namespace parley::core {
 class logins {
 public:
   /// A device is let in.
-  using welcome = std::function<void(const waiting_request& x, record::device& known,
-                                     std::string token, std::vector<wire::cursor> resume)>;
+  using welcome =
+    std::function<void(const waiting_request& x, origin&& caller, record::device& known,
+                       std::string token, std::vector<wire::cursor> resume)>;
 
   logins(inbox_state& state, inbox_io& io, known_devices& devices, quiet_logins& quiet,
          known_devices::disconnect disconnect, welcome let_in);
@@ -39,8 +40,9 @@ private:
   void login_with_token(const waiting_request& x, const wire::login& body);
   void login_with_short_token(const waiting_request& x, const short_token_claim& claim);
   void login_with_jwt(const waiting_request& x, const wire::login& body);
-  void come_back(const waiting_request& x, record::device& known);
-  void let_in(const waiting_request& x, record::device& known, std::string token);
+  void come_back(const waiting_request& x, record::device& known, std::string_view token_hash);
+  void let_in(const waiting_request& x, record::device& known, std::string_view token_hash,
+              std::string token);
 
   /// `given` is the device that a short token names. It gets no token of its own.
   void login_with_new_device(const waiting_request& x, const wire::login& body,

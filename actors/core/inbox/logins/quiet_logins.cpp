@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/quiet_logins.hpp"
 
+#include "actors/core/inbox/logins/credentials.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
@@ -21,21 +22,15 @@ quiet_logins::quiet_logins(inbox_state& state, inbox_io& io, known_devices& devi
 }
 
 /// Once it is known that this is still the newest state.
-void quiet_logins::answer(const waiting_request& x, origin who, std::string token,
+void quiet_logins::answer(const waiting_request& x, const credential& proof, std::string token,
                           std::string ticket_key) {
-  auto own = state_.origin_after(*x.from);
-  auto acts = !who.actor.empty(); // A backend is not bound by the rights of the user.
-  who.session = own.session;
-  who.user = own.user;
-  who.role = own.role;
-  who.name = own.name;
-  who.token = own.token;
-  who.signer = ticket_key.empty() ? 0 : own.signer;
+  auto admitted = state_.admit(proof, *x.from);
+  if (admitted.refusal != ec::none)
+    return io_.refuse(x, admitted.refusal);
+  auto& who = admitted.caller;
   who.quiet = true;
-  who.confined = !acts && own.confined;
-  who.tenant = own.tenant;
-  who.bound = acts ? x.from->bound : own.bound;
-  who.denied = acts ? 0 : own.denied;
+  if (ticket_key.empty())
+    who.signer = 0;
   io_.commit_for(x, {},
                  [this, x, who = std::make_shared<const origin>(std::move(who)),
                   token = std::move(token), ticket_key = std::move(ticket_key)] {
@@ -46,25 +41,27 @@ void quiet_logins::answer(const waiting_request& x, origin who, std::string toke
                  });
 }
 
-bool quiet_logins::is_worth_noting(time_us last_used) const {
+void quiet_logins::note_use(time_us& last_used) {
   constexpr std::chrono::microseconds often = limits::quiet_use_noted_every;
-  return state_.now.trusted() - last_used >= often.count();
+  if (state_.now.trusted() - last_used < often.count())
+    return;
+  last_used = state_.now.trusted();
+  io_.write_droppable(state_.account_row());
 }
 
-void quiet_logins::let_in(const waiting_request& x, record::device& known, std::string token) {
-  if (is_worth_noting(known.last_used)) {
-    known.last_used = state_.now.trusted();
-    io_.write_droppable(state_.account_row());
-  }
-  answer(
-    x, {.device = known.id}, std::move(token),
-    state_.signing->bind(ticket_key_of(token_hash_named(*state_.account, known, x.from->token))));
+void quiet_logins::let_in(const waiting_request& x, record::device& known, const credential& proof,
+                          std::string token) {
+  note_use(known.last_used);
+  answer(x, proof, std::move(token),
+         state_.signing->bind(
+           ticket_key_of(token_hash_named(*state_.account, known, proof.fingerprint))));
 }
 
 void quiet_logins::let_in_briefly(const waiting_request& x, device_id device) {
   devices_.expect(device);
-  answer(x, {.device = device, .lasts = x.from->lasts}, {},
-         state_.signing->bind(short_ticket_key(*state_.account, device)));
+  auto proof = short_token_credential(*state_.account, device);
+  proof.lasts = x.from->lasts;
+  answer(x, proof, {}, state_.signing->bind(short_ticket_key(*state_.account, device)));
 }
 
 /// Null if no key has this token.
@@ -76,22 +73,14 @@ const record::api_key* quiet_logins::use_key(std::string_view token) {
   });
   if (known == keys.end())
     return nullptr;
-  if (is_worth_noting(known->last_used)) {
-    known->last_used = state_.now.trusted();
-    io_.write_droppable(state_.account_row());
-  }
+  note_use(known->last_used);
   return &*known;
 }
 
 bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view token) {
   auto known = use_key(token);
-  // A lock of a service has never ended its keys, but the state of its tenant does.
-  if (auto wrong = state_.why_shut_out(*x.from); known != nullptr && !wrong.text.empty())
-    io_.refuse(x, wrong);
-  else if (known != nullptr)
-    answer(
-      x, {.device = device_of(state_.id, known->name), .scopes = known->scopes, .key = known->name},
-      {}, {});
+  if (known != nullptr)
+    answer(x, key_credential(state_.id, *known), {}, {});
   return known != nullptr;
 }
 
@@ -111,70 +100,48 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
     auto own = ticket_key_of(hash);
     return holds_for(own) || (known->derives_ticket_key && is_made_with(own));
   };
-  auto is_of_device =
-    known != nullptr && std::ranges::any_of(token_hashes_of(*state_.account, *known), is_of_token);
+  auto hashes =
+    known != nullptr ? token_hashes_of(*state_.account, *known) : std::vector<std::string>{};
+  auto hash = std::ranges::find_if(hashes, is_of_token);
+  auto is_of_device = hash != hashes.end();
   if (!is_of_device
       && !(state_.account && holds_for(short_ticket_key(*state_.account, body.device))))
     return io_.refuse(x, ec::wrong_credentials);
   constexpr time_us second = 1'000'000;
   if ((is_of_device && devices_.has_expired(*known)) || state_.now.trusted() / second >= body.until)
     return io_.refuse(x, {ec::token_expired, "the ticket has expired"});
-  if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
-    return io_.refuse(x, wrong);
-  answer(x, {.device = body.device, .file = body.file}, {}, {});
+  auto proof = is_of_device ? device_credential(*state_.account, *known, *hash)
+                            : short_token_credential(*state_.account, body.device);
+  proof.what = credential::type::file_ticket;
+  proof.file = body.file;
+  answer(x, proof, {}, {});
 }
 
-/// Of a person only: a service would bring rights that the key does not give.
 void quiet_logins::decide(const waiting_request& x, const wire::act_for&) {
-  if (!x.from->is_trusted()) // The session of an older node lets anybody ask.
-    return io_.refuse(x, ec::forbidden);
   if (!state_.is_open())
     return io_.refuse(x, ec::unknown_user);
-  if (state_.account->role != record::role::person)
-    return io_.refuse(x, ec::forbidden);
-  if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
-    return io_.refuse(x, wrong);
-  auto may_all = (x.from->scopes & scope::act) != 0;
-  auto may = may_all ? scope::all : static_cast<scopes>(x.from->scopes & scope::rooms);
-  answer(x,
-         {.device = x.from->device,
-          .scopes = may,
-          .actor = x.from->is_service() ? x.from->name : x.from->actor,
-          .key = x.from->key},
-         {}, {});
+  answer(x, delegation_of(*x.from), {}, {});
 }
 
 void quiet_logins::check_again(const origin& who) {
   if (state_.failed())
     return;
   state_.use();
-  auto why = why_ended(who);
-  auto denied = who.is_trusted() ? who.denied : state_.denied();
-  if (why == ec::none && denied == who.denied)
+  auto now = state_.admit(current_credential(state_, who), who);
+  auto why = now.refusal != ec::none ? now.refusal.code : why_outdated(who, now.caller);
+  if (why == ec::none && now.caller.denied == who.denied)
     return;
-  io_.commit({}, [this, to = who.session, why, denied] {
+  io_.commit({}, [this, to = who.session, why, denied = now.caller.denied] {
     auto& parcel = state_.out->parcel_for(to);
     parcel.close = why;
-    parcel.rights_changed = true;
+    parcel.rights_changed = why == ec::none;
     parcel.denied = denied;
   });
 }
 
-/// Short tokens and temporary devices end by their time.
-ec quiet_logins::why_ended(const origin& who) {
-  if (!state_.is_open() || has_token_ended(*state_.account, who.token))
-    return ec::revoked;
-  if (state_.signing->has_dropped(who.signer))
-    return ec::retry;
-  if (state_.tenant_policy.why_closed() != ec::none)
-    return ec::locked;
-  if (auto& account = *state_.account; account.role == record::role::service && !who.key.empty())
-    return find_named(account.keys, who.key) != nullptr ? ec::none : ec::revoked;
-  if (state_.is_locked())
-    return ec::locked;
-  auto has_own_token =
-    who.actor.empty() && who.lasts.count() == 0 && who.file.seq == 0 && !is_temporary(who.device);
-  return has_own_token && state_.known_device(who.device) == nullptr ? ec::revoked : ec::none;
+/// Returns why a connection whose credential is valid must log in again.
+ec quiet_logins::why_outdated(const origin& who, const origin&) const {
+  return state_.signing->has_dropped(who.signer) ? ec::retry : ec::none;
 }
 
 // -- for operators --------------------------------------------------------------------------

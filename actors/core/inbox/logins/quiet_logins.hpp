@@ -16,7 +16,8 @@ public:
   quiet_logins(inbox_state& state, inbox_io& io, known_devices& devices);
 
   /// One of the user's devices. `token` is new, or empty.
-  void let_in(const waiting_request& x, record::device& known, std::string token);
+  void let_in(const waiting_request& x, record::device& known, const credential& proof,
+              std::string token);
 
   /// After a short token, which makes no device here.
   void let_in_briefly(const waiting_request& x, device_id device);
@@ -37,10 +38,11 @@ public:
   void check_again(const origin& who);
 
 private:
-  ec why_ended(const origin& who);
+  ec why_outdated(const origin& who, const origin& now) const;
   const record::api_key* use_key(std::string_view token);
-  void answer(const waiting_request& x, origin who, std::string token, std::string ticket_key);
-  bool is_worth_noting(time_us last_used) const;
+  void answer(const waiting_request& x, const credential& proof, std::string token,
+              std::string ticket_key);
+  void note_use(time_us& last_used);
 
   inbox_state& state_;
   inbox_io& io_;

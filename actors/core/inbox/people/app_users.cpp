@@ -52,8 +52,7 @@ complaint create_for_service(inbox_state& state, inbox_io& io, const origin& fro
 
 bool app_users::has_person(const waiting_request& x, std::string_view name,
                            std::string_view app_id) {
-  auto wrong =
-    x.from->is_service() ? create_for_service(state_, io_, *x.from, name, app_id) : ec::forbidden;
+  auto wrong = create_for_service(state_, io_, *x.from, name, app_id);
   if (wrong == ec::none && !state_.is_open())
     wrong = {ec::name_taken, "this account is closed for good"};
   else if (wrong == ec::none && state_.account->role != record::role::person)
@@ -84,11 +83,8 @@ void app_users::decide(const waiting_request& x, const wire::put_user& body) {
 void app_users::put(const waiting_request& x, const wire::put_user& body) {
   auto existed = state_.account.has_value();
   auto data = wire::patch_data(existed ? state_.account->data : "", body.data, limits::data_bytes);
-  if (!data && x.from->is_service())
+  if (!data)
     return io_.refuse(x, over(limits::data_bytes, "bytes in 'data'"));
-  if (body.locked_until != 0 && (x.from->scopes & scope::import) == 0)
-    return io_.refuse(x,
-                      {ec::forbidden, "'locked_until' needs an API key with the scope 'import'"});
   if (!has_person(x, body.name, body.id))
     return;
   auto& account = *state_.account;

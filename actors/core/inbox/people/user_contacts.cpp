@@ -101,8 +101,6 @@ void user_contacts::decide(const waiting_request& x, const wire::list_contacts& 
 
 /// A service learns whom the user has blocked, and nothing else about the two.
 void user_contacts::decide(const waiting_request& x, const wire::list_blocks& body) {
-  if (!x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
   if (!state_.is_open())
     return io_.refuse(x, ec::unknown_user);
   when_known([this, x, body] {

@@ -239,7 +239,9 @@ waiting_request scheduled_messages::as_due_send(const record::scheduled& row, ui
               .name = std::string{message.sender_name},
               .quiet = true,
               .verdict = verdict::allowed,
-              .tenant = room_.tenant};
+              .tenant = room_.tenant,
+              .kind =
+                row.role == record::role::service ? caller_kind::service_token : caller_kind::user};
   return {std::make_shared<const origin>(std::move(from)),
           {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body)}, bytes}};
 }

@@ -17,7 +17,7 @@ bool take_name_out(frame& record, user_id user);
 void put_without_name(room_log& log, const row& x, user_id user);
 
 /// The user's rows as member and outsider, the conversation's row, and the other one's rows of a
-/// direct chat. From then on the user writes nothing here: see room_state::is_hidden_from.
+/// direct chat. From then on the user writes nothing here: see room_access.hpp.
 void forget_member(room_state& room, room_log& log, user_id user);
 
 /// Takes the name of `user` out of the contacts of whom they asked, even if the request has ended.

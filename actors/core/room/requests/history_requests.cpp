@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/history_requests.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/room_access.hpp"
 #include "actors/core/room/timeline/threads.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/visibility.hpp"
@@ -55,7 +56,7 @@ row_reader history_requests::reader_for(const waiting_request& x) {
 
 /// What the user may see of it, in one stay.
 void history_requests::show_excerpt(const waiting_request& x, excerpt what) {
-  if (room_.is_hidden_from(x)) // The room was deleted meanwhile.
+  if (is_hidden_from(room_, x)) // The room was deleted meanwhile.
     return log_.refuse(x, ec::unknown_conversation);
   auto seen = room_.view_of(*x.from, what.shared);
   auto last = visible_end(seen, room_.committed_head);
@@ -144,7 +145,7 @@ void history_requests::show_selected(const waiting_request& x, excerpt what,
 /// There is more unless the last of `shown` has the seq `end`.
 void history_requests::answer(const waiting_request& x, const std::vector<row>& shown, bool back,
                               seq_t end) {
-  if (room_.is_hidden_from(x))
+  if (is_hidden_from(room_, x))
     return log_.refuse(x, ec::unknown_conversation);
   auto last = visible_end(room_.view_of(*x.from), room_.committed_head);
   auto more = !shown.empty() && keys::seq_at_end(shown.back().key.bytes()) != end;

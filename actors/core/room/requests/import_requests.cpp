@@ -76,8 +76,8 @@ seq_t import_requests::next_of(const wire::import_batch& body) const {
   return room_.conversation->imported != 0 ? room_.conversation->imported : room_.head + 1;
 }
 
-bool import_requests::goes_on(const origin& from, const wire::import_batch& body) const {
-  if (!from.is_service() || body.start != next_of(body))
+bool import_requests::goes_on(const wire::import_batch& body) const {
+  if (body.start != next_of(body))
     return false;
   if (!room_.conversation)
     return body.head != nullptr;
@@ -121,7 +121,7 @@ people import_requests::named_in(const wire::import_batch& body) const {
 }
 
 bool import_requests::ready(const waiting_request& x, const wire::import_batch& body) {
-  if (!goes_on(*x.from, body))
+  if (!goes_on(body))
     return true;
   std::vector<subjects::reactor_key> earlier;
   for (auto root : roots_in(body))
@@ -293,9 +293,7 @@ complaint import_requests::check_users(const wire::import_batch& body) const {
 void import_requests::decide(const waiting_request& x, const wire::import_batch& body) {
   complaint wrong{ec::none};
   auto& known = room_.conversation;
-  if (!x.from->is_service())
-    wrong = ec::forbidden;
-  else if (goes_on(*x.from, body))
+  if (goes_on(body))
     wrong = check(body);
   else if (!known && body.start == next_of(body))
     wrong = {ec::malformed, "the first batch needs a 'head'"};
@@ -303,7 +301,7 @@ void import_requests::decide(const waiting_request& x, const wire::import_batch&
     wrong = {ec::conflict, "an import of other lines into this conversation is under way"};
   else if (known && !room_.is_importing() && known->imported == 0)
     wrong = {ec::conflict, "the conversation is in use, and times never go back"};
-  if (wrong == ec::none && goes_on(*x.from, body))
+  if (wrong == ec::none && goes_on(body))
     take(*x.from, body);
   ordinals_.reset();
   gone_.clear();

@@ -37,7 +37,7 @@ public:
 
 private:
   seq_t next_of(const wire::import_batch& body) const;
-  bool goes_on(const origin& from, const wire::import_batch& body) const;
+  bool goes_on(const wire::import_batch& body) const;
   people named_in(const wire::import_batch& body) const;
   bool know_ordinals(const std::vector<wire::member_state>& members, seq_t last);
   bool know_gone(const wire::import_batch& body);

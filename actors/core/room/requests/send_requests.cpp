@@ -267,8 +267,6 @@ bool send_requests::ready(const waiting_request& x, const wire::broadcast& body)
 }
 
 void send_requests::decide(const waiting_request& x, const wire::broadcast& body) {
-  if (!x.from->is_service())
-    return log_.refuse(x, ec::forbidden);
   if (!room_.conversation) {
     room_.conversation =
       record::conversation{wire::conversation_kind::room, {}, false, room_.now.wall};

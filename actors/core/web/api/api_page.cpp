@@ -1,5 +1,6 @@
 #include "actors/core/web/api/api_docs.hpp"
 
+#include "actors/core/access/access_table.hpp"
 #include "actors/core/session/requests.hpp"
 #include "actors/core/web/http_call.hpp"
 
@@ -56,12 +57,8 @@ const request_row* request_named(std::string_view member) {
 }
 
 std::string scopes_of(std::string_view member) {
-  std::string result;
   auto row = request_named(member);
-  for (size_t bit = 0; row != nullptr && bit < scope::names.size(); ++bit)
-    if ((row->scopes >> bit & 1) != 0)
-      result.append(result.empty() ? "" : " ").append(scope::names[bit]);
-  return result;
+  return row != nullptr ? scope::in_words(access::table[row->index].key.all_of) : "";
 }
 
 void show_docs(http_call& x) {

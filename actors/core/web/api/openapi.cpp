@@ -1,5 +1,6 @@
 #include "actors/core/web/api/api_docs.hpp"
 
+#include "actors/core/access/access_table.hpp"
 #include "actors/core/session/requests.hpp"
 #include "actors/core/web/http_call.hpp"
 #include "schema/json/api_schemas.hpp"
@@ -172,9 +173,10 @@ private:
   void add_rights() {
     for (auto& [member, schema] : schemas_.at("ClientFrame").at("properties").items())
       if (auto row = request_named(member)) {
-        schema["x-parley-sender"] = senders.at(static_cast<size_t>(row->whose));
-        if (row->scopes != scope::none)
-          schema["x-parley-scopes"] = scopes_of(member);
+        schema["x-parley-sender"] =
+          senders.at(static_cast<size_t>(access::table[row->index].callers.heading));
+        if (auto scopes = scopes_of(member); !scopes.empty())
+          schema["x-parley-scopes"] = scopes;
         if (!row->feature.empty())
           schema["x-parley-feature"] = row->feature;
       }

@@ -3,6 +3,7 @@
 #include "schema/limits/people.hpp"
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
 #include "tests/actors/core/with_clocks.hpp"
+#include "tests/support/callers.hpp"
 
 #include <algorithm>
 
@@ -79,7 +80,7 @@ struct fixture : with_clocks<devices_on_disk> {
   }
 
   void pulse_of(session_id from, device_id who) {
-    step(inbox_event{pulse{std::make_shared<const origin>(origin{from, ada, who, {}, "ada"})}});
+    step(inbox_event{pulse{parley::testing::logged_in(origin{from, ada, who, {}, "ada"})}});
   }
 
   void leave(session_id from) {

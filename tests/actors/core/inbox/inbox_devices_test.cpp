@@ -1,5 +1,6 @@
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
 
+#include "tests/support/callers.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <algorithm>
@@ -204,7 +205,7 @@ BOOST_AUTO_TEST_CASE(who_was_there_before_another_node_led_makes_place_too) {
     auto first = come(phone);
     begin();
     auto second = come(old_phone);
-    step(inbox_event{pulse{std::make_shared<const origin>(origin{first, ada, phone, {}, "ada"})}});
+    step(inbox_event{pulse{parley::testing::logged_in(origin{first, ada, phone, {}, "ada"})}});
     BOOST_TEST((closed[first] == ec::displaced));
     BOOST_TEST(!closed.contains(second));
   }
@@ -331,7 +332,7 @@ BOOST_AUTO_TEST_CASE(who_was_locked_out_while_nobody_led_does_not_stay) {
   auto here = come(phone);
   begin();
   step(inbox_event{command{1, lock_account{lock_account::for_good}}});
-  step(inbox_event{pulse{std::make_shared<const origin>(origin{here, ada, phone, {}, "ada"})}});
+  step(inbox_event{pulse{parley::testing::logged_in(origin{here, ada, phone, {}, "ada"})}});
   BOOST_TEST((closed[here] == ec::locked));
 }
 

@@ -1,6 +1,7 @@
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
+#include "tests/support/callers.hpp"
 
 #include <map>
 #include <set>
@@ -178,7 +179,7 @@ BOOST_AUTO_TEST_CASE(without_a_device_a_further_page_asks_only_its_own_rooms) {
   for (uint64_t i = 1; i <= 30; ++i)
     add_room(i);
   begin();
-  auto quiet = std::make_shared<const origin>(origin{phone, ada, {7}, {}, "ada", true});
+  auto quiet = parley::testing::logged_in(origin{phone, ada, {7}, {}, "ada", true});
   auto page_after = [&](const wire::conversation& last) {
     heads_asked = 0;
     wire::list_conversations what{last.id, 5, list::shown};
@@ -202,7 +203,7 @@ BOOST_AUTO_TEST_CASE(without_a_device_a_list_by_tag_asks_only_the_rooms_that_hav
   for (uint64_t i = 1; i <= 30; ++i)
     add_room(i, "order", {i <= 3 ? "open" : "done"});
   begin();
-  auto quiet = std::make_shared<const origin>(origin{phone, ada, {7}, {}, "ada", true});
+  auto quiet = parley::testing::logged_in(origin{phone, ada, {7}, {}, "ada", true});
   auto unread_in = [&](std::string_view tag) {
     heads_asked = 0;
     wire::list_conversations what{{}, 5, list::shown};
@@ -227,7 +228,7 @@ BOOST_AUTO_TEST_CASE(without_a_device_a_list_is_answered_although_a_leader_chang
   add_room(2);
   begin();
   silent_room = room_of(2);
-  auto quiet = std::make_shared<const origin>(origin{phone, ada, {7}, {}, "ada", true});
+  auto quiet = parley::testing::logged_in(origin{phone, ada, {7}, {}, "ada", true});
   step(inbox_event{requests{quiet, {{++numbers, wire::list_conversations{}, {}}}}});
   step(inbox_event{unsure{UINT64_MAX, {}}}); // The first room has answered already.
   BOOST_TEST(!answers.contains({phone, numbers}));

@@ -1,4 +1,5 @@
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
+#include "tests/support/callers.hpp"
 
 #include <map>
 
@@ -52,7 +53,7 @@ struct fixture : inbox_on_disk {
   }
 
   wire::server_body ask(record::role as, const wire::client_body& body) {
-    auto who = std::make_shared<const origin>(origin{{90}, user_of("service"), {8}, as, "service"});
+    auto who = parley::testing::logged_in(origin{{90}, user_of("service"), {8}, as, "service"});
     auto bytes = wire::encode(wire::client_frame{++numbers, body});
     requests burst{who, {}};
     burst.items.push_back({numbers, wire::decode_client(bytes)->body, bytes});

@@ -5,6 +5,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "tests/support/callers.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -83,10 +84,10 @@ struct inbox_on_disk {
 
   /// The number of the request.
   uint64_t say(session_id from, device_id at, const wire::client_body& body) {
-    auto stranger =
-      wire::login_in(body) != nullptr || std::holds_alternative<wire::ticket_login>(body);
-    auto who = std::make_shared<const origin>(stranger ? origin{from, {}, {}, {}, {}}
-                                                       : origin{from, ada, at, {}, "ada"});
+    auto stranger = wire::login_in(body) != nullptr
+                    || wire::is_any<wire::ticket_login, wire::register_account, wire::prove>(body);
+    auto who = parley::testing::logged_in(stranger ? origin{from, {}, {}, {}, {}}
+                                                   : origin{from, ada, at, {}, "ada"});
     auto bytes = wire::encode(wire::client_frame{++numbers, body});
     auto decoded = wire::decode_client(bytes);
     requests burst{who, {}};

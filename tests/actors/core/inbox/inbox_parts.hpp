@@ -3,6 +3,7 @@
 #include "actors/core/inbox/inbox_io.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "tests/support/callers.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -36,7 +37,7 @@ struct inbox_parts {
     auto& x = state.devices.emplace_back();
     x.id = {id};
     x.cursors_loaded = true;
-    x.who = std::make_shared<const origin>(
+    x.who = parley::testing::logged_in(
       origin{make_session({1}, id), ada, {id}, record::role::person, "ada"});
     return x;
   }
@@ -51,7 +52,7 @@ struct inbox_parts {
   }
 
   static waiting_request asked(uint64_t number, wire::client_body body = wire::logout{}) {
-    auto from = std::make_shared<const origin>(
+    auto from = parley::testing::logged_in(
       origin{make_session({1}, 1), user_of("ada"), {1}, record::role::person, "ada"});
     return {std::move(from), {number, std::move(body), {}}};
   }

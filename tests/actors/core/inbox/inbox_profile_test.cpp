@@ -1,5 +1,6 @@
 #include "schema/limits/people.hpp"
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
+#include "tests/support/callers.hpp"
 
 #include <algorithm>
 
@@ -15,7 +16,7 @@ struct fixture : devices_on_disk {
   wire::server_body ask_as(const std::string& who, record::role role,
                            const wire::client_body& what) {
     auto from = connection();
-    auto asks = std::make_shared<const origin>(origin{from, user_of(who), {1}, role, who});
+    auto asks = parley::testing::logged_in(origin{from, user_of(who), {1}, role, who});
     auto bytes = wire::encode(wire::client_frame{++numbers, what});
     auto decoded = wire::decode_client(bytes);
     requests burst{asks, {}};
@@ -45,7 +46,7 @@ struct fixture : devices_on_disk {
 
   /// What a connection says on which nothing happens.
   void pulse_of(session_id from, device_id who) {
-    step(inbox_event{pulse{std::make_shared<const origin>(origin{from, ada, who, {}, "ada"})}});
+    step(inbox_event{pulse{parley::testing::logged_in(origin{from, ada, who, {}, "ada"})}});
   }
 };
 

@@ -5,6 +5,7 @@
 #include "schema/limits/push.hpp"
 #include "schema/limits/push_providers.hpp"
 #include "schema/text/base64.hpp"
+#include "tests/support/callers.hpp"
 
 BOOST_AUTO_TEST_SUITE(inbox_push_test)
 
@@ -48,7 +49,7 @@ struct fixture : with_clocks<devices_on_disk> {
   ec asks(device_id device, const wire::client_body& what) {
     auto from = connection();
     auto bytes = wire::encode(wire::client_frame{1, what});
-    auto who = std::make_shared<const origin>(origin{from, ada, device, {}, "ada", true});
+    auto who = parley::testing::logged_in(origin{from, ada, device, {}, "ada", true});
     step(inbox_event{requests{who, {{1, wire::decode_client(bytes)->body, bytes}}}});
     step(inbox_event{parley::head{club, head, head}});
     return code_of(wire::decode_server(answers.at({from, 1}))->body);

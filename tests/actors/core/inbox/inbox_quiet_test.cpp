@@ -1,6 +1,7 @@
 #include "tests/actors/core/inbox/devices_on_disk.hpp"
 
 #include "actors/core/inbox/logins/short_tokens.hpp"
+#include "tests/support/callers.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <algorithm>
@@ -159,7 +160,7 @@ BOOST_AUTO_TEST_CASE(rows_alone_make_tickets_only_for_a_library_that_takes_no_ke
 
 BOOST_AUTO_TEST_CASE(a_service_may_ask_in_a_users_name) {
   auto act = [this](scopes may) {
-    auto who = std::make_shared<const origin>(
+    auto who = parley::testing::logged_in(
       origin{connection(), user_of("shop"), {3}, record::role::service, "shop", true, may});
     wire::act_for body{"ada"};
     auto bytes = wire::encode(wire::client_frame{++numbers, body});
@@ -170,7 +171,7 @@ BOOST_AUTO_TEST_CASE(a_service_may_ask_in_a_users_name) {
   BOOST_TEST((act(scope::act) == ec::none));
   BOOST_TEST((let_in->user == ada));
   BOOST_TEST(let_in->actor == "shop");
-  BOOST_TEST(let_in->scopes == scope::all);
+  BOOST_TEST(let_in->scopes == scope::act);
   BOOST_TEST((act(scope::rooms | scope::send) == ec::none));
   BOOST_TEST(let_in->scopes == scope::rooms);
   step(inbox_event{command{1, lock_account{lock_account::for_good}}});

@@ -5,6 +5,7 @@
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/raft.hpp"
 #include "schema/rows/effect_codec.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -37,7 +38,7 @@ struct fixture {
   bool logged_in = false;
   seq_t next = 0; ///< With which the phone was told last to go on in room 0.
   session_id session = make_session({1}, 1);
-  origin_ptr who = std::make_shared<const origin>(origin{session, ada, phone, {}, "ada"});
+  origin_ptr who = parley::testing::logged_in(origin{session, ada, phone, {}, "ada"});
 
   /// Does what `what` wants done, but commits nothing.
   void carry(actions& what) {
@@ -97,7 +98,9 @@ struct fixture {
 
   /// The phone comes, and its cursors are read.
   void connect(std::vector<wire::cursor> resume) {
-    step(inbox_event{requests{who, {{1, wire::login{"ada", {}, "token", std::move(resume)}, {}}}}});
+    auto anonymous = std::make_shared<const origin>(origin{session});
+    step(inbox_event{
+      requests{anonymous, {{1, wire::login{"ada", {}, "token", std::move(resume)}, {}}}}});
     auto upto = appends.back().number; // Behind what the last connection left.
     appends.clear();
     actions cursors;
@@ -111,7 +114,7 @@ struct fixture {
   /// The phone, over another connection.
   void come_back() {
     session = make_session({1}, 2);
-    who = std::make_shared<const origin>(origin{session, ada, phone, {}, "ada"});
+    who = parley::testing::logged_in(origin{session, ada, phone, {}, "ada"});
     connect({});
   }
 

@@ -6,6 +6,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "tests/support/callers.hpp"
 #include "tests/support/read_row.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -208,11 +209,11 @@ struct town {
 
   guest come(const std::string& name, uint64_t device = 1) {
     guest x{make_session({1}, ++numbers), name};
-    auto from = std::make_shared<const origin>(origin{x.session, {}, {}, {}, {}});
+    auto from = parley::testing::logged_in(origin{x.session, {}, {}, {}, {}});
     auto token = "token " + std::to_string(device);
     say(from, user_of(name), wire::login{name, {}, token, {}});
     sessions[x.session] =
-      std::make_shared<const origin>(origin{x.session, user_of(name), device_id{device}, {}, name});
+      parley::testing::logged_in(origin{x.session, user_of(name), device_id{device}, {}, name});
     return x;
   }
 

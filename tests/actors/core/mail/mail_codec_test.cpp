@@ -1,6 +1,7 @@
 #include "actors/core/mail/mail_codec.hpp"
 
 #include "schema/codec.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -15,7 +16,7 @@ namespace {
 const conversation_id room{1, 2};
 const user_id ada{3, 4};
 const user_id bob{5, 6};
-const origin_ptr someone = std::make_shared<const origin>(
+const origin_ptr someone = parley::testing::logged_in(
   origin{session_id{7}, ada, device_id{8}, record::role::service, "ada"});
 
 request a_send(uint64_t number, std::string_view text) {
@@ -146,6 +147,29 @@ BOOST_AUTO_TEST_CASE(damaged_bytes_decode_to_something_or_nothing_and_never_cras
       encode_mails(*decoded);
   }
   BOOST_TEST(!decode_mails("short").has_value());
+}
+
+BOOST_AUTO_TEST_CASE(a_caller_keeps_its_kind_and_scopes_between_nodes) {
+  using enum caller_kind;
+  constexpr auto service = record::role::service;
+  for (auto& who : std::vector<origin>{
+         {},
+         {.user = ada, .kind = user},
+         {.user = ada, .role = service, .quiet = true, .file{room, 1}, .kind = file_ticket},
+         {.user = ada, .role = service, .kind = service_token},
+         {.user = ada, .role = service, .quiet = true, .kind = api_key},
+         {.user = ada, .role = service, .quiet = true, .scopes = scope::read, .kind = api_key},
+         {.user = ada, .quiet = true, .scopes = scope::act, .actor = "x", .kind = acting_backend},
+         {.user = ada,
+          .quiet = true,
+          .scopes = scope::rooms,
+          .actor = "x",
+          .kind = acting_backend}}) {
+    auto bytes = encode_mails({inbox_mail{ada, pulse{std::make_shared<const origin>(who)}}});
+    auto mails = decode_mails(bytes.bytes()).value();
+    auto& arrived = *std::get<pulse>(std::get<inbox_mail>(mails.at(0)).what).from;
+    BOOST_TEST((arrived.kind == who.kind && arrived.scopes == who.scopes));
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,3 +1,4 @@
+#include "actors/core/access/access_table.hpp"
 #include "actors/core/room/permissions.hpp"
 #include "actors/core/session/requests.hpp"
 
@@ -43,7 +44,7 @@ BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_every_request) {
     lines.push_back(line);
   for (auto& row : request_table) {
     auto shown = std::any_of(lines.begin(), lines.end(), [&row, &begins](const std::string& x) {
-      return x.starts_with(begins[static_cast<size_t>(row.whose)])
+      return x.starts_with(begins[static_cast<size_t>(access::table[row.index].callers.heading)])
              && x.find("`" + std::string{row.name} + "`") != std::string::npos;
     });
     BOOST_TEST(shown == (row.name != "none"), row.name);

@@ -1,6 +1,7 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
 #include "schema/limits/growing.hpp"
+#include "tests/support/callers.hpp"
 
 #include <algorithm>
 
@@ -64,7 +65,7 @@ struct writing_room : room_on_disk {
 
   /// What a session sends when its connection ends.
   void disconnect(session_id which) {
-    auto from = std::make_shared<const origin>(origin{which, user_of("mia"), {1}, {}, "mia"});
+    auto from = parley::testing::logged_in(origin{which, user_of("mia"), {1}, {}, "mia"});
     step(room_event{requests{from, {{0, wire::grow{id, {}, 7, grow_step::interrupt}, {}}}}});
   }
 

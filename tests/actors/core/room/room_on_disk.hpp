@@ -6,6 +6,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/rows/effect_codec.hpp"
+#include "tests/support/callers.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -142,14 +143,14 @@ struct room_on_disk {
 
   /// In one burst.
   std::vector<uint64_t> say_at_once(const std::string& who, std::vector<wire::client_body> what) {
-    auto from = std::make_shared<const origin>(origin{
+    auto from = parley::testing::logged_in(origin{
       make_session({1}, 1),
       user_of(who),
       {user_of(who).low},
       who == "service" || api_keys.contains(who) ? record::role::service : record::role::person,
       who,
       quiet,
-      api_keys.contains(who) ? api_keys.at(who) : scope::all});
+      api_keys.contains(who) ? api_keys.at(who) : scope::none});
     requests burst{from, {}};
     std::vector<uint64_t> numbers;
     for (auto& x : what) {

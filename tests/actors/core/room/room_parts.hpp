@@ -4,6 +4,7 @@
 #include "actors/core/room/timeline/room_log.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "tests/support/callers.hpp"
 #include "tests/support/codes.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -39,7 +40,7 @@ struct room_parts {
 
   static waiting_request asked_by(const std::string& name, uint64_t number,
                                   wire::client_body body = wire::leave{}) {
-    auto from = std::make_shared<const origin>(
+    auto from = parley::testing::logged_in(
       origin{make_session({1}, 1), user_of(name), {7}, record::role::person, name});
     return {std::move(from), {number, std::move(body), {}}};
   }

@@ -1,4 +1,5 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
+#include "tests/support/callers.hpp"
 
 BOOST_AUTO_TEST_SUITE(room_service_test)
 
@@ -14,7 +15,7 @@ struct fixture : room_on_disk {
 
   /// As an outbox relay sends it to bob.
   void dispatch_to_bob(uint64_t version, std::string_view words = "to all") {
-    auto from = std::make_shared<const origin>(
+    auto from = parley::testing::logged_in(
       origin{{}, user_of("service"), {99}, record::role::service, "service"});
     auto bytes =
       wire::encode(wire::client_frame{1, wire::send{{}, "bob", version, 0, {{}, words}}});

@@ -7,6 +7,7 @@
 #include "schema/limits/raft.hpp"
 #include "schema/rows/message_row.hpp"
 #include "tests/actors/core/room/room_on_disk.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -30,8 +31,7 @@ const user_id bob = user_of("bob");
 struct fixture {
   core::room room{id, {1}, 1};
   moment now{1'000'000, 1h};
-  origin_ptr from =
-    std::make_shared<const origin>(origin{make_session({1}, 1), ada, {7}, {}, "ada"});
+  origin_ptr from = parley::testing::logged_in(origin{make_session({1}, 1), ada, {7}, {}, "ada"});
   uint64_t requests_made = 0;
   std::vector<user_id> told;             ///< Of the last message, event or receipt.
   std::optional<record::member> written; ///< Ada's row, as last written.

@@ -5,6 +5,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/growing.hpp"
 #include "schema/limits/requests.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -154,13 +155,13 @@ struct session_machine_fixture {
     say(2, wire::login{"shop", {}, "key", {}});
     deliver({{7},
              {{2, wire::encode_answer(2, wire::session{})}},
-             std::make_shared<const origin>(origin{{7},
-                                                   user_of("shop"),
-                                                   {1},
-                                                   record::role::service,
-                                                   "shop",
-                                                   true,
-                                                   scope::users | scope::read})});
+             parley::testing::logged_in(origin{{7},
+                                               user_of("shop"),
+                                               {1},
+                                               record::role::service,
+                                               "shop",
+                                               true,
+                                               scope::users | scope::read})});
     heard();
     host.out = {};
   }
@@ -169,7 +170,7 @@ struct session_machine_fixture {
     say(1, wire::hello{});
     say(2, wire::login{"ada", {}, "token", {}});
     auto ada =
-      std::make_shared<const origin>(origin{{7}, user_of("ada"), {1}, record::role::person, "ada"});
+      parley::testing::logged_in(origin{{7}, user_of("ada"), {1}, record::role::person, "ada"});
     parcel answer{{7}, {}, ada, ec::none};
     answer.frames.push_back({2, wire::encode_answer(2, wire::session{})});
     BOOST_TEST(!session.take(answer)); // More than a write follows from it.

@@ -1,5 +1,6 @@
 #include "actors/core/shard/shard.hpp"
 #include "schema/limits/engine.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -110,7 +111,7 @@ struct shard_fixture {
   core::shard<shard_host> shard{{0}, here, host};
 
   static room_mail request() {
-    auto ada = std::make_shared<const origin>(origin{{7}, user, {1}, record::role::person, "ada"});
+    auto ada = parley::testing::logged_in(origin{{7}, user, {1}, record::role::person, "ada"});
     requests what{ada, {}};
     what.items.push_back({5, wire::send{}, {}});
     return {room, std::move(what)};

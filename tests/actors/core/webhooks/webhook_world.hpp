@@ -7,6 +7,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -211,7 +212,7 @@ struct webhook_world {
   }
 
   requests burst_of(const wire::client_body& what) {
-    auto from = std::make_shared<const origin>(
+    auto from = parley::testing::logged_in(
       origin{make_session({1}, 1), user_of("ada"), {7}, record::role::person, "ada"});
     auto bytes = wire::encode(wire::client_frame{++numbers, what});
     return {from, {{numbers, wire::decode_client(bytes)->body, bytes}}};

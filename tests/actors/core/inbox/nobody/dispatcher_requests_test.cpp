@@ -13,7 +13,15 @@ struct feeds : testing::webhook_world {
   /// Returns the code of the refusal, or `none`.
   ec pull(uint64_t feed) {
     refusals.clear();
-    give(nobody_in({5}), inbox_event{burst_of(wire::pull{feed, 5})});
+    auto burst = burst_of(wire::pull{feed, 5});
+    burst.from = testing::logged_in({burst.from->session,
+                                     user_of("shop"),
+                                     {7},
+                                     record::role::service,
+                                     "shop",
+                                     true,
+                                     scope::read});
+    give(nobody_in({5}), inbox_event{std::move(burst)});
     run();
     return refusals.empty() ? ec::none : refusals.front();
   }

@@ -1,0 +1,57 @@
+#include "actors/core/inbox/logins/credentials.hpp"
+
+#include "actors/core/inbox/logins/service_tokens.hpp"
+#include "schema/identity.hpp"
+
+namespace parley::core {
+
+namespace {
+
+credential current_key(const inbox_state& state, const origin& who) {
+  auto key = find_named(state.account->keys, who.key);
+  return key != nullptr ? key_credential(state.id, *key) : credential{};
+}
+
+credential current_token(inbox_state& state, const origin& who) {
+  auto needs_device = !who.quiet
+                      || (who.actor.empty() && who.lasts.count() == 0 && who.file.seq == 0
+                          && !is_temporary(who.device));
+  if (has_token_ended(*state.account, who.token)
+      || (needs_device && state.known_device(who.device) == nullptr))
+    return {};
+  return {credential::type::token, who.device, who.token};
+}
+
+} // namespace
+
+credential device_credential(const record::account& account, const record::device& device,
+                             std::string_view token_hash) {
+  return {credential::type::token, device.id,
+          account.name == service_name ? token_name(token_hash) : 0};
+}
+
+credential short_token_credential(const record::account&, device_id device) {
+  return {credential::type::token, device};
+}
+
+credential key_credential(user_id service, const record::api_key& key) {
+  return {.what = credential::type::api_key,
+          .device = device_of(service, key.name),
+          .key = key.name,
+          .scopes = key.scopes};
+}
+
+credential current_credential(inbox_state& state, const origin& who) {
+  if (!state.account)
+    return {};
+  if (who.kind == caller_kind::acting_backend && who.user == state.id)
+    return delegation_of(who);
+  auto result = who.key.empty() ? current_token(state, who) : current_key(state, who);
+  if (who.kind == caller_kind::file_ticket && result.what == credential::type::token)
+    result.what = credential::type::file_ticket;
+  result.file = who.file;
+  result.lasts = who.lasts;
+  return result;
+}
+
+} // namespace parley::core
