@@ -66,7 +66,7 @@ struct Origin $rule("derive_caller_kind") {
   replacement @18 :Text $sparse;
   # The text that the before-send hook has put in the place of the request's.
   token @19 :UInt64;
-  # The name of the token with which the user `service` came.
+  # The fingerprint of the credential. Release 0.4.0 sets it only for the user `service`.
   signer @20 :UInt64;
   # The name of the cluster key behind its tickets; 0: there is none.
 

@@ -70,7 +70,7 @@ struct origin {
   bool bound = false;   ///< The service, or the one that acts, belongs to that tenant.
   right_set denied = 0; ///< The rights that the user lacks.
   std::string replacement{}; ///< The hook's text, if its verdict is `replaced`.
-  uint64_t token = 0;        ///< The name of the token with which the user `service` came.
+  uint64_t token = 0;        ///< The fingerprint of the credential (access/caller.hpp).
   uint64_t signer = 0;       ///< The name of the cluster key behind its tickets, if there is one.
   caller_kind kind = caller_kind::anonymous;
 

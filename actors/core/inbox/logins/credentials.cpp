@@ -7,9 +7,15 @@ namespace parley::core {
 
 namespace {
 
+/// A login at a node of release 0.4.0 has no fingerprint.
+bool was_presented(const credential& x, const origin& by) {
+  return by.token == x.fingerprint || by.token == 0;
+}
+
 credential current_key(const inbox_state& state, const origin& who) {
   auto key = find_named(state.account->keys, who.key);
-  return key != nullptr ? key_credential(state.id, *key) : credential{};
+  auto now = key != nullptr ? key_credential(state.id, *key) : credential{};
+  return was_presented(now, who) ? now : credential{};
 }
 
 credential current_token(inbox_state& state, const origin& who) {
@@ -37,6 +43,7 @@ credential short_token_credential(const record::account&, device_id device) {
 credential key_credential(user_id service, const record::api_key& key) {
   return {.what = credential::type::api_key,
           .device = device_of(service, key.name),
+          .fingerprint = token_name(key.token_hash),
           .key = key.name,
           .scopes = key.scopes};
 }

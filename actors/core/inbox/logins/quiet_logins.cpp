@@ -140,8 +140,9 @@ void quiet_logins::check_again(const origin& who) {
 }
 
 /// Returns why a connection whose credential is valid must log in again.
-ec quiet_logins::why_outdated(const origin& who, const origin&) const {
-  return state_.signing->has_dropped(who.signer) ? ec::retry : ec::none;
+ec quiet_logins::why_outdated(const origin& who, const origin& now) const {
+  auto lacks_fingerprint = who.token != now.token;
+  return lacks_fingerprint || state_.signing->has_dropped(who.signer) ? ec::retry : ec::none;
 }
 
 // -- for operators --------------------------------------------------------------------------
