@@ -142,6 +142,10 @@ void quiet_logins::check_again(const origin& who) {
 /// Returns why a connection whose credential is valid must log in again.
 ec quiet_logins::why_outdated(const origin& who, const origin& now) const {
   auto lacks_fingerprint = who.token != now.token;
+  auto scopes_now =
+    who.kind == caller_kind::acting_backend ? delegation_of(now).scopes : now.scopes;
+  if ((who.scopes & ~scopes_now) != 0 || now.confined != who.confined)
+    return ec::kicked;
   return lacks_fingerprint || state_.signing->has_dropped(who.signer) ? ec::retry : ec::none;
 }
 
