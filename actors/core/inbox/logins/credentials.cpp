@@ -19,25 +19,27 @@ credential current_key(const inbox_state& state, const origin& who) {
 }
 
 credential current_token(inbox_state& state, const origin& who) {
-  auto needs_device = !who.quiet
-                      || (who.actor.empty() && who.lasts.count() == 0 && who.file.seq == 0
-                          && !is_temporary(who.device));
-  if (has_token_ended(*state.account, who.token)
-      || (needs_device && state.known_device(who.device) == nullptr))
-    return {};
-  return {credential::type::token, who.device, who.token};
+  auto& account = *state.account;
+  if (auto device = state.known_device(who.device))
+    for (auto& hash : token_hashes_of(account, *device))
+      if (auto now = device_credential(account, *device, hash); was_presented(now, who))
+        return now;
+  auto now = short_token_credential(account, who.device);
+  return who.quiet && !account.token_key.empty() && was_presented(now, who) ? now : credential{};
 }
 
 } // namespace
 
 credential device_credential(const record::account& account, const record::device& device,
                              std::string_view token_hash) {
-  return {credential::type::token, device.id,
-          account.name == service_name ? token_name(token_hash) : 0};
+  // A named device gets its id again after a revocation, but not its time of creation.
+  auto fingerprint =
+    account.name == service_name ? token_name(token_hash) : ~static_cast<uint64_t>(device.created);
+  return {credential::type::token, device.id, fingerprint};
 }
 
-credential short_token_credential(const record::account&, device_id device) {
-  return {credential::type::token, device};
+credential short_token_credential(const record::account& account, device_id device) {
+  return {credential::type::token, device, token_name(hash_token(account.token_key))};
 }
 
 credential key_credential(user_id service, const record::api_key& key) {

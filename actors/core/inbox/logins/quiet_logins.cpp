@@ -114,6 +114,8 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
                             : short_token_credential(*state_.account, body.device);
   proof.what = credential::type::file_ticket;
   proof.file = body.file;
+  auto until = std::min<time_us>(body.until, UINT32_MAX); // The product must not overflow.
+  proof.lasts = std::chrono::microseconds{until * second - state_.now.trusted()};
   answer(x, proof, {}, {});
 }
 
@@ -129,6 +131,9 @@ void quiet_logins::check_again(const origin& who) {
   state_.use();
   auto now = state_.admit(current_credential(state_, who), who);
   auto why = now.refusal != ec::none ? now.refusal.code : why_outdated(who, now.caller);
+  if (auto device = state_.known_device(who.device);
+      why == ec::none && device != nullptr && is_temporary(device->id))
+    note_use(device->last_used); // It must not expire while it is connected.
   if (why == ec::none && now.caller.denied == who.denied)
     return;
   io_.commit({}, [this, to = who.session, why, denied = now.caller.denied] {
