@@ -72,7 +72,7 @@ std::string_view words_for(ec code, const command_body& what) {
   if (code == ec::conflict)
     return "conflict: the case was decided or has changed; look at it again";
   if (code == ec::forbidden && std::holds_alternative<decide_case>(what))
-    return "this case has no message to erase, or no author to lock";
+    return "this case has no message to erase, or no author to lock; a service can be locked only with parleyctl lock";
   if (code == ec::forbidden && std::holds_alternative<erase_messages>(what))
     return "an event of a room cannot be erased, unless it is an announcement";
   return code == ec::unknown_message ? "no such message" : "";

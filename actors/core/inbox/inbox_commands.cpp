@@ -75,6 +75,8 @@ void inbox::execute(uint64_t ticket, const lock_account& x) {
 }
 
 void inbox::execute(uint64_t ticket, const suspend_account& x) {
+  if (state_.account->role == record::role::service) // A moderator must not stop the app's backend.
+    return state_.out->outcomes.push_back({ticket, ec::forbidden});
   execute(ticket, lock_account{std::max(x.until, state_.account->locked_until)});
 }
 

@@ -68,9 +68,7 @@ account_status inbox_state::status_of_account() const {
 }
 
 admission inbox_state::admit(const credential& proof, const origin& connection) const {
-  auto status = status_of_account();
-  status.locked = status.locked && proof.what != credential::type::api_key;
-  auto result = make_caller(proof, status, connection.tenant);
+  auto result = make_caller(proof, status_of_account(), connection.tenant);
   result.caller.session = connection.session;
   result.caller.signer = signing->name_of_signer();
   return result;
