@@ -57,7 +57,7 @@ void pull_next(http_call& x, const feed_call_ptr& call) {
       return reply_pulled(x, *call, found);
     call->asked |= found.shards;
     call->wait -= std::chrono::milliseconds{std::max<uint32_t>(found.waited_ms, 1)};
-    pull_next(x, call);
+    x.log_in([&x, call] { pull_next(x, call); }); // The key may have been revoked meanwhile.
   });
 }
 
