@@ -129,7 +129,7 @@ private:
   void become(origin_ptr who);
   void change_rights(right_set denied);
   bool has_news_of_rights(time now);
-  void have_login_checked(time now);
+  void have_login_checked();
   void trust(const frame& answer);
   bool is_dropped(const frame& live);
   void tell_dropped();
@@ -166,7 +166,6 @@ private:
   uint64_t addresses_told_ = 0;
   uint64_t rights_version_;    ///< Of the room types and profiles that the client is told of ...
   time rights_due_at_ = never; ///< ... then.
-  time login_checked_at_{};
   time opened_at_{};
   time heard_at_{};
   time expires_at_ = never; ///< With its short token.

@@ -34,7 +34,7 @@ void session::step(tick) {
   if (doubtful && phase_ == phase::logged_in && !who_->quiet)
     to_inboxes_.push_back({who_->user, pulse{who_}});
   if (timed && phase_ == phase::logged_in && who_->quiet)
-    have_login_checked(now);
+    have_login_checked();
   if (host_.unread() <= limits::live_queue_bytes)
     tell_dropped();
   if (phase_ == phase::logged_in && addresses_told_ != host_.client_addresses_changed())
@@ -45,13 +45,11 @@ void session::step(tick) {
 
 /// No inbox knows of a login for requests only, so none would end it after a lock or a deletion.
 /// Older nodes would take the pulse for that of a device.
-void session::have_login_checked(time now) {
-  if (now < login_checked_at_ + limits::quiet_login_for
-      || node_.agreed_format < record::format_with_policy)
+void session::have_login_checked() {
+  if (node_.agreed_format < record::format_with_policy)
     return;
-  login_checked_at_ = now;
   to_inboxes_.push_back({who_->user, pulse{who_}});
-  if (!who_->actor.empty())
+  if (who_->kind == caller_kind::acting_backend)
     to_inboxes_.push_back({user_of(who_->actor), pulse{who_}});
 }
 
