@@ -11,7 +11,10 @@ std::optional<read_line> read_in(const origin& who, const wire::client_body& x) 
   auto reads_all = who.is_backend_with(scope::read);
   switch (access::rule_for(x).logged) {
     case access::logs_user:
-      return read_line{who.name, who.key, {}, normalize_name(named_user(x)).value_or("")};
+      return read_line{who.is_service() ? who.name : who.actor,
+                       who.key,
+                       {},
+                       normalize_name(named_user(x)).value_or("")};
     case access::logs_feed:
       return read_line{who.name, who.key, {}, {}, std::get<wire::pull>(x).feed};
     case access::logs_case:

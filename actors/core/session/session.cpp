@@ -146,7 +146,7 @@ void session::take(request&& x) {
   attempts_.watch(*who_, x);
   if (auto code = attempts_.admit(*who_, x.body, heard_at_); code != ec::none)
     return refuse(x.number, code);
-  if (who_->is_service() && !log_read(x.body))
+  if (who_->is_trusted() && !log_read(x.body))
     return refuse(x.number, ec::overloaded);
   route(std::move(x));
 }
