@@ -56,7 +56,8 @@ ec why_foreign(const room_state& room, const waiting_request& x) {
   if (who.tenant == room.tenant)
     return ec::none;
   auto& body = x.what.body;
-  auto is_outsider = room.members.find(who.user) != nullptr;
+  // An unbound service can be a member in many tenants, but each of its requests is in one.
+  auto is_outsider = room.members.find(who.user) != nullptr && !(who.is_service() && who.session);
   auto is_feed_of_all_tenants = std::holds_alternative<wire::settle>(body) && !who.bound;
   if (is_outsider || is_feed_of_all_tenants || is_disabled_search(room, body))
     return ec::none;
