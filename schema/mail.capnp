@@ -200,6 +200,7 @@ struct UserChecked {
   outsider @19 :Bool;
   locked @20 :Bool;
   service @21 :Bool;
+  denied @22 :UInt16;
 }
 
 struct ToInbox $variant("what") {

@@ -443,6 +443,8 @@ struct Links {
     # That are left.
     backend @5 :Text $sparse;
     # The name of `by`, if that is a backend. It need not be a member.
+    delegated @6 :Bool;
+    # A backend made it for `by`, so the user's rights do not apply.
   }
 }
 

@@ -477,8 +477,9 @@ struct link {
   user_id by;
   time_us created = 0;
   time_us until = 0;
-  uint32_t uses = 0;     ///< That are left.
-  std::string backend{}; ///< The name of `by`, if that is a backend. It need not be a member.
+  uint32_t uses = 0;      ///< That are left.
+  std::string backend{};  ///< The name of `by`, if that is a backend. It need not be a member.
+  bool delegated = false; ///< A backend made it for `by`, so the user's rights do not apply.
 };
 
 struct links {

@@ -242,6 +242,7 @@ void inbox::on(const check_user& x) {
     what.locked = what.exists && state_.is_locked();
     what.service = what.exists && state_.account->role == record::role::service;
     what.confined = state_.is_confined();
+    what.denied = state_.denied();
     what.outsider = x.as_outsider;
     what.closed = state_.account && !state_.is_open();
     what.has_keys = what.exists

@@ -207,6 +207,7 @@ struct user_checked {
   bool outsider = false;      ///< Was asked for as a user of no tenant, and is one.
   bool locked = false;
   bool service = false;
+  right_set denied = 0; ///< The rights that the user lacks.
 };
 
 /// Answers check_file.

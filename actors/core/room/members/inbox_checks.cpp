@@ -150,6 +150,18 @@ const user_checked& inbox_checks::of(user_id user) const {
   return at == users_.end() ? nobody : at->second;
 }
 
+account_status inbox_checks::status_of(user_id user, std::string_view name) const {
+  auto& x = of(user);
+  return {.user = user,
+          .name = name,
+          .role = x.service ? record::role::service : record::role::person,
+          .tenant = room_.tenant,
+          .open = x.exists,
+          .locked = x.locked,
+          .confined = x.confined,
+          .denied = x.denied};
+}
+
 ec inbox_checks::may_name(user_id user, const wire::content& x) const {
   for (auto& file : wire::refs_of(x))
     if (auto at = files_.find({user, file}); at == files_.end() || at->second != ec::none)

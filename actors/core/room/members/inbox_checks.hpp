@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/access/caller.hpp"
 #include "actors/core/room/members/people.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
@@ -57,6 +58,9 @@ public:
 
   /// As the inbox said; no such user if it said nothing.
   const user_checked& of(user_id user) const;
+
+  /// Returns the account of a user whose inbox has answered, for make_caller().
+  account_status status_of(user_id user, std::string_view name) const;
 
   /// Returns true if the user's inbox was asked, and has no account for this room's tenant.
   bool is_nobody(user_id user) const {

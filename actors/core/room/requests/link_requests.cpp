@@ -23,13 +23,28 @@ bool link_requests::know_links() {
   return links_.has_value();
 }
 
+/// Checks what the room knows. A link that fails only `maker_may_invite` stays in the list, so that
+/// an admin can revoke it before its maker is unlocked.
 bool link_requests::holds(const record::link& x) const {
   if (x.uses == 0 || room_.now.trusted() >= x.until)
     return false;
   if (!x.backend.empty())
     return !room_.conversation->dissolved;
-  return room_.members.current(x.by)
-         && room_.allows({.user = x.by}, permission::invite) == ec::none;
+  auto maker = room_.members.current(x.by);
+  return maker != nullptr && (room_.can(*maker) & set_of(permission::invite)) != 0;
+}
+
+bool link_requests::maker_may_invite(const record::link& x) const {
+  auto maker = make_caller({x.delegated ? credential::type::delegation : credential::type::stored},
+                           checks_.status_of(x.by, maker_of(x)), room_.tenant);
+  return maker.refusal == ec::none && !maker.caller.lacks(user_right::invite);
+}
+
+record::link* link_requests::find(std::string_view code) {
+  auto hash = hash_token(code);
+  auto link = std::ranges::find_if(
+    links_->all, [&](const record::link& x) { return same_secret(x.hash, hash) && holds(x); });
+  return link == links_->all.end() ? nullptr : &*link;
 }
 
 std::string_view link_requests::maker_of(const record::link& x) const {
@@ -45,8 +60,11 @@ void link_requests::write() {
 
 // -- coming in ------------------------------------------------------------------------------
 
-bool link_requests::ready(const waiting_request& x, const wire::enter&) {
-  return know_links() && checks_.know_user(x.from->user, x.from->user);
+bool link_requests::ready(const waiting_request& x, const wire::enter& body) {
+  if (!know_links() || !checks_.know_user(x.from->user, x.from->user))
+    return false;
+  auto link = find(body.code);
+  return link == nullptr || checks_.know_user(link->by, link->by);
 }
 
 void link_requests::decide(const waiting_request& x, const wire::enter& body) {
@@ -54,10 +72,8 @@ void link_requests::decide(const waiting_request& x, const wire::enter& body) {
   auto inside = !room_.is_direct() && room_.members.current(user) != nullptr;
   if (inside && !body.look) // Also a repeat of the request that took the last use.
     return log_.answer(x, wire::change{room_.id, room_.head, false});
-  auto hash = hash_token(body.code);
-  auto link = std::ranges::find_if(
-    links_->all, [&](const record::link& y) { return same_secret(y.hash, hash) && holds(y); });
-  if (link == links_->all.end())
+  auto link = find(body.code);
+  if (link == nullptr || !maker_may_invite(*link))
     return log_.refuse(x, ec::unknown_conversation);
   if (body.look)
     return log_.answer(x,
@@ -118,7 +134,8 @@ complaint link_requests::make(const origin& from, const wire::change_links& what
   auto now = room_.now.trusted();
   all.push_back({std::move(hash), from.user, now, now + life.count(),
                  what.uses == 0 ? limits::link_uses : what.uses,
-                 room_.is_managed_by(from) ? from.name : ""});
+                 room_.is_managed_by(from) ? from.name : "",
+                 from.kind == caller_kind::acting_backend});
   write();
   trail_.add(from, {.kind = wire::event_kind::link_made, .members{}, .until = all.back().until});
   return ec::none;

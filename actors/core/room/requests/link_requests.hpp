@@ -7,7 +7,7 @@
 namespace parley::core {
 
 /// Links into a room. Who has the code of one comes in, whatever the entrance says. A link ends by
-/// time, by uses, when it is revoked, and when the member who made it may not invite any more.
+/// time, by uses, when it is revoked, and when its maker is locked or may not invite any more.
 class link_requests {
 public:
   link_requests(room_state& room, room_log& log, lookups& reads, inbox_checks& checks,
@@ -21,6 +21,8 @@ public:
 
 private:
   bool know_links();
+  record::link* find(std::string_view code);
+  bool maker_may_invite(const record::link& x) const;
   bool holds(const record::link& x) const;
   std::string_view maker_of(const record::link& x) const;
   complaint make(const origin& from, const wire::change_links& what);
