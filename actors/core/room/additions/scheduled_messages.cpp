@@ -116,9 +116,10 @@ bool scheduled_messages::ready(const waiting_request& x, const wire::schedule& b
   auto row = is_due_timer(x) ? find(body.counter) : nullptr;
   if (row == nullptr || row->state != scheduled_state::waiting)
     return true;
+  if (!checks_.know_user(user, user))
+    return false;
   auto due = as_due_send(*row, body.counter);
-  return (due.from->is_service() || checks_.know_user(user, user))
-         && sends_.ready(due, send_in(due));
+  return due.refusal != ec::none || sends_.ready(due.send, send_in(due.send));
 }
 
 bool scheduled_messages::ready(const waiting_request& x, const wire::unschedule&) {
@@ -231,19 +232,20 @@ void scheduled_messages::put(user_id user, uint64_t id, record::scheduled& row) 
 // -- when it is due ---------------------------------------------------------------------------
 
 /// The before-send hook was asked when the message was scheduled.
-waiting_request scheduled_messages::as_due_send(const record::scheduled& row, uint64_t id) const {
+scheduled_messages::due_send scheduled_messages::as_due_send(const record::scheduled& row,
+                                                             uint64_t id) const {
   frame bytes{row.message};
   auto message = written(bytes).value_or(wire::message{});
-  origin from{.user = message.sender,
-              .role = row.role,
-              .name = std::string{message.sender_name},
-              .quiet = true,
-              .verdict = verdict::allowed,
-              .tenant = room_.tenant,
-              .kind =
-                row.role == record::role::service ? caller_kind::service_token : caller_kind::user};
-  return {std::make_shared<const origin>(std::move(from)),
-          {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body)}, bytes}};
+  auto account = checks_.status_of(message.sender, message.sender_name);
+  account.role = row.role;
+  account.tenant_closed = room_.tenant_policy.why_closed();
+  auto [refusal, from] = make_caller({credential::type::stored}, account, room_.tenant);
+  from.quiet = true;
+  from.verdict = verdict::allowed;
+  return {refusal == ec::revoked ? ec::locked : refusal,
+          message.sender_name,
+          {std::make_shared<const origin>(std::move(from)),
+           {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body)}, bytes}}};
 }
 
 void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
@@ -256,7 +258,10 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
     return;
   }
   auto due = as_due_send(*row, id);
-  send(due);
+  if (due.refusal != ec::none)
+    log_.refuse(due.send, due.refusal);
+  else
+    sends_.decide(due.send, send_in(due.send));
   auto bytes = log_.take_answer();
   auto outcome = std::move(wire::decode_server(bytes)->body);
   if (auto stored = std::get_if<wire::sent>(&outcome)) {
@@ -268,22 +273,11 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
     row->state = scheduled_state::refused;
     row->refusal = name_of(why.code);
     row->reason = why.text;
-    log_.tell_webhooks(event_type::timer_refused, due.from->name,
+    log_.tell_webhooks(event_type::timer_refused, due.sender,
                        {fact{"scheduled", in_hex(device_id{id})}, fact{"refusal", row->refusal}});
   }
   end_repeats(log_, x, id);
   put(user, id, *row);
-}
-
-/// A session would have kept out a sender who is locked.
-void scheduled_messages::send(const waiting_request& x) {
-  auto& account = checks_.of(x.from->user);
-  if (auto closed = room_.tenant_policy.why_closed(); closed != ec::none)
-    log_.refuse(x, closed);
-  else if (!x.from->is_service() && (!account.exists || account.locked))
-    log_.refuse(x, ec::locked);
-  else
-    sends_.decide(x, send_in(x));
 }
 
 void erase_timers_of(room_state& room, room_log& log, lookups& reads, const record::wipe& what) {

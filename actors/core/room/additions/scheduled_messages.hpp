@@ -37,14 +37,19 @@ private:
   using rows_by_id = std::map<uint64_t, record::scheduled>;
 
   /// A scheduled message as a request. It points into its own bytes.
-  waiting_request as_due_send(const record::scheduled& row, uint64_t id) const;
+  struct due_send {
+    complaint refusal; ///< Why its sender could not log in now.
+    std::string_view sender;
+    waiting_request send;
+  };
+
+  due_send as_due_send(const record::scheduled& row, uint64_t id) const;
 
   bool know_rows(user_id user);
   record::scheduled* find(uint64_t id) const;
   void add(const waiting_request& x, const wire::schedule& body);
   complaint check_space(size_t bytes) const;
   void fire(const waiting_request& x, uint64_t id);
-  void send(const waiting_request& x);
   void put(user_id user, uint64_t id, record::scheduled& row);
 
   room_state& room_;
