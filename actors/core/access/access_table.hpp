@@ -57,7 +57,7 @@ inline constexpr std::array<rule, std::variant_size_v<wire::client_body>> table{
   row<wire::list_devices>       (accounts,         no_key,               unchecked,          closed,      unlogged),
   row<wire::revoke>             (accounts,         no_key,               unchecked,          closed,      unlogged),
   row<wire::set_profile>        (accounts,         needs(send),          has<change_profile>, closed,     unlogged),
-  row<wire::ask_profile>        (with_tickets(accounts), needs(send),    unchecked,          closed,      unlogged),
+  row<wire::ask_profile>        (with_tickets(accounts), either(send, users), unchecked,     closed,      unlogged),
   row<wire::read_online_times>  (accounts,         needs(users),         unchecked,          closed,      unlogged),
   row<wire::search>             (members,          needs(read),          unchecked,          readers,     logs_messages),
   row<wire::broadcast>          (services,         needs(send | users),  unchecked,          everyone,    unlogged),

@@ -68,7 +68,7 @@ constexpr auto frame_of_document = R"json({
       "IdempotencyKey": {"name": "Idempotency-Key", "in": "header", "schema": {"type": "string"},
         "description": "A key that identifies the request. A repeat with the same key changes nothing, and gets the first answer."},
       "ParleyAs": {"name": "Parley-As", "in": "header", "schema": {"type": "string"},
-        "description": "The user for whom the request is made, as a name or as id: and the app's id. It needs an API key with the scope act."},
+        "description": "The user for whom the request is made, as a name or as id: and the app's id. It needs an API key with the scope act. A key with the scope rooms may use it for the routes of that scope."},
       "ParleyTenant": {"name": "Parley-Tenant", "in": "header", "schema": {"type": "string"},
         "description": "The tenant in which an unbound API key makes the request, percent-encoded."},
       "Range": {"name": "Range", "in": "header", "schema": {"type": "string"},

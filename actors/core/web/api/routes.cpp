@@ -145,7 +145,7 @@ constexpr route table[]{
   {.method = "GET",
    .path = "/v1/users/{name}",
    .name = "getProfile",
-   .does = "Shows a user's profile",
+   .does = "Shows a user's profile; the scope users allows it, too",
    .member = "profile",
    .handle = ask_request},
   {.method = "GET",
