@@ -547,6 +547,8 @@ struct babbler : client_fixture {
       BOOST_REQUIRE(decoded);
       auto error = std::get_if<wire::error>(&decoded->body);
       BOOST_REQUIRE((error == nullptr || error->code != ec::internal));
+      BOOST_REQUIRE(
+        (error == nullptr || error->text != text_of(ec::forbidden))); // It has a reason.
       if (auto made = std::get_if<wire::change>(&decoded->body))
         conversations.push_back(made->room);
       if (std::holds_alternative<wire::closing>(decoded->body)) {

@@ -55,7 +55,8 @@ struct request {
 inline constexpr std::string_view too_many_misses = "too many names that nobody has; wait a while";
 
 /// The refusal for a confined user who names a stranger or an unknown user.
-inline constexpr std::string_view reaches_no_strangers = "a confined user reaches no strangers";
+inline constexpr std::string_view reaches_no_strangers =
+  "a confined user reaches no strangers; the app's backend must open the conversation";
 
 /// The refusal for a commit without `readers` in a room of more than limits::early_sealed_members.
 inline constexpr std::string_view upgrade_for_large_rooms =

@@ -105,9 +105,6 @@ struct origin {
   }
 };
 
-inline constexpr std::string_view only_backends_read =
-  "this needs an API key with the scope 'read'";
-
 /// What the node does in somebody's name, without a connection.
 inline origin on_behalf_of(std::string_view name, std::string_view tenant = {}) {
   auto is_service = name == service_name;

@@ -1,5 +1,7 @@
 #include "actors/core/room/room_state.hpp"
 
+#include "actors/core/access/forbidden.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/messages.hpp"
@@ -118,7 +120,13 @@ complaint room_state::allows(const origin& who, permission_set all) const {
     return is_free ? ec::none : may_write(who, other_than(who.user));
   }
   if (is_direct())
-    return (all & ~direct_permissions) == 0 ? ec::none : ec::forbidden;
+    return (all & ~direct_permissions) == 0
+             ? ec::none
+             : forbidden(
+                 "a direct chat has no permission '"
+                   + std::string{permissions[std::countr_zero(all & ~direct_permissions)].name}
+                   + "'",
+                 "that works only in a room");
   if (is_over)
     return ec::dissolved;
   if (member == nullptr || (all & ~can(*member)) == 0)
@@ -126,7 +134,7 @@ complaint room_state::allows(const origin& who, permission_set all) const {
   auto lacking = all & ~standing_of(*member).can;
   if (lacking == 0)
     return ec::muted;
-  return {ec::forbidden, lack_of(permissions, std::countr_zero(lacking))};
+  return refusals::lacks(static_cast<permission>(std::countr_zero(lacking)));
 }
 
 complaint room_state::allows_writing(const origin& who) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "actors/core/mail/before_send.hpp"
 #include "actors/core/policy/judged_text.hpp"
@@ -225,12 +226,12 @@ struct room_state {
 
   /// Returns why a new message or edit cannot have this content. A sealed conversation takes only
   /// what is sealed under its current keys, and another one only what is plain.
-  ec takes(const origin& who, const wire::content& x) const noexcept {
+  complaint takes(const origin& who, const wire::content& x) const {
     auto sealed = x.as_sealed();
     if (sealed == nullptr)
       return is_sealed() ? ec::sealed_only : ec::none;
     if (who.is_trusted())
-      return ec::forbidden;
+      return forbidden("a backend cannot send sealed messages", "send them from a user's device");
     auto is_current = is_sealed() && sealed->epoch == conversation->sealing.epoch;
     if (!is_current || has_stale_keys())
       return ec::stale_keys;

@@ -312,7 +312,7 @@ BOOST_AUTO_TEST_CASE(messages_are_changed_by_their_numbers) {
   bob.types("/versions 1");
   bob.sees(" #1 ada: helo");
   bob.types("/recall 1");
-  bob.sees("! not sent: not allowed");
+  bob.sees("! not sent: a direct chat has no permission 'recall_others'");
   bob.types("/forward 1 eve");
   bob.sees("stored as #1");
   ada.types("/recall 1");

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/erasing/account_closing.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
@@ -45,11 +46,13 @@ account_closing::account_closing(inbox_state& state, inbox_io& io, known_devices
 
 void account_closing::decide(const waiting_request& x, const wire::close_account&) {
   if (x.from->user != state_.id && !x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
+    return io_.refuse(x, forbidden("a user can close only their own account",
+                                   "use an API key with the scope 'users'"));
   if (!state_.is_open())
     return io_.refuse(x, ec::unknown_user);
-  if (state_.account->role == record::role::service) // Operators close it.
-    return io_.refuse(x, ec::forbidden);
+  if (state_.account->role == record::role::service)
+    return io_.refuse(
+      x, forbidden("this is the account of a service", "an operator can close it with parleyctl"));
   auto online = state_.devices_online();
   close([this, x, online](effect change) {
     io_.commit_for(x, std::move(change), [this, x, online] {

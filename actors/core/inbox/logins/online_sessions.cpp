@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/online_sessions.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/logins/online_times.hpp"
 #include "schema/limits/people.hpp"
 
@@ -74,7 +75,8 @@ bool online_sessions::clock_was_set(const record::device& of) const {
 
 void online_sessions::decide(const waiting_request& x, const wire::read_online_times& body) {
   if (x.from->user != state_.id && !x.from->is_service())
-    return io_.refuse(x, ec::forbidden);
+    return io_.refuse(x, forbidden("a user can read only their own online times",
+                                   "use an API key with the scope 'users'"));
   if (!state_.account)
     return io_.refuse(x, ec::unknown_user);
   io_.load({{keys::online_sessions(state_.id)}}, [this, x, since = body.since,

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/app_users.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
@@ -56,7 +57,7 @@ bool app_users::has_person(const waiting_request& x, std::string_view name,
   if (wrong == ec::none && !state_.is_open())
     wrong = {ec::name_taken, "this account is closed for good"};
   else if (wrong == ec::none && state_.account->role != record::role::person)
-    wrong = {ec::forbidden, "this is the account of a service"};
+    wrong = forbidden("this is the account of a service", "choose another name or id for the user");
   if (wrong != ec::none)
     io_.refuse(x, wrong);
   return wrong == ec::none;

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/finder.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/identity.hpp"
@@ -196,9 +197,10 @@ complaint finder::choose_directory(const origin& from, std::string& directory) c
   if (own.empty() && from.tenant.empty())
     own = public_directory;
   if (own == public_directory && (!state_.strangers.directory || state_.is_confined()))
-    return {ec::forbidden, "this user has no directory"};
+    return forbidden("this user has no directory",
+                     "the app's backend can assign one, or the node can run with --directory");
   if (!directory.empty() && directory != own)
-    return {ec::forbidden, "a user searches only their own directory"};
+    return forbidden("a user searches only their own directory", "leave 'directory' out");
   directory = own;
   return ec::none;
 }

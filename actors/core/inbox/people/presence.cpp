@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/presence.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/engine.hpp"
@@ -116,7 +117,10 @@ void presence::decide(const waiting_request& x, const wire::set_presence& body) 
     return change_visibility(x, body.visibility);
   auto from = state_.device_of(x.from->session);
   if (from == nullptr)
-    return io_.refuse(x, x.from->quiet ? ec::forbidden : ec::retry);
+    return io_.refuse(x, x.from->quiet
+                           ? forbidden("a connection without pushes is never online or away",
+                                       "use login over WebSocket or TCP")
+                           : ec::retry);
   from->away = body.what == wire::presence_change::away;
   changed();
   io_.answer(x, wire::done{});
@@ -224,7 +228,10 @@ void presence::decide(const waiting_request& x, const wire::ask_presence& body) 
   auto from = state_.device_of(x.from->session);
   auto only_asks = body.wish == wire::presence_wish::ask;
   if (from == nullptr && !(x.from->quiet && only_asks))
-    return io_.refuse(x, x.from->quiet ? ec::forbidden : ec::retry);
+    return io_.refuse(x, x.from->quiet
+                           ? forbidden("a connection without pushes cannot watch presence",
+                                       "use login over WebSocket or TCP, or only ask")
+                           : ec::retry);
   inquiry one{x, {}, state_.now.steady + limits::answer_within};
   for (auto name : body.names) {
     auto folded = *normalize_name(name);

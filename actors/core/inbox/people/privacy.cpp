@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/privacy.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/codec.hpp"
@@ -62,9 +63,11 @@ complaint privacy::list_publicly(bool yes) {
   if (yes == account.privacy.listed)
     return ec::none;
   if (yes && !state_.strangers.directory)
-    return {ec::forbidden, "there is no public directory: the node runs without --directory"};
+    return forbidden("there is no public directory: the node runs without --directory",
+                     "an operator can turn it on");
   if (yes && !account.directory.empty())
-    return {ec::forbidden, "a backend has listed this user in another directory"};
+    return forbidden("a backend has listed this user in another directory",
+                     "only a backend can change that");
   account.directory = yes ? public_directory : "";
   account.privacy.listed = yes;
   return ec::none;

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/public_keys.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
@@ -49,7 +50,9 @@ public_keys::public_keys(inbox_state& state, inbox_io& io, presence& people)
 
 void public_keys::decide(const waiting_request& x, const wire::set_keys& body) {
   if (is_temporary(x.from->device))
-    return io_.refuse(x, {ec::forbidden, "a temporary device cannot have keys"});
+    return io_.refuse(
+      x, forbidden("a temporary device cannot have keys",
+                   "log in without 'temporary', or with a short token that names a device"));
   if (own_)
     return publish(x, body);
   io_.load({query::of_row(keys::user_keys(state_.id))}, [this, x, body](const rows& found) {

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/push/push_tokens.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/push/quiet_hours.hpp"
 #include "actors/core/inbox/push/token_check.hpp"
@@ -18,7 +19,9 @@ void push_tokens::load(const std::vector<row>& found) {
 
 void push_tokens::decide(const waiting_request& x, const wire::set_push& body) {
   if (is_temporary(x.from->device))
-    return io_.refuse(x, {ec::forbidden, "a temporary device cannot have a push token"});
+    return io_.refuse(
+      x, forbidden("a temporary device cannot have a push token",
+                   "log in without 'temporary', or with a short token that names a device"));
   follow_devices();
   auto known = state_.is_open() ? state_.known_device(x.from->device) : nullptr;
   auto has_short_token = state_.is_open() && x.from->quiet && x.from->lasts.count() != 0;

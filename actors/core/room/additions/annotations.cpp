@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/annotations.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/additions/plain_refusal.hpp"
 #include "schema/limits/additions.hpp"
 
@@ -25,7 +26,8 @@ complaint annotations::annotate(const origin& from, const wire::annotate& body) 
     return ec::unknown_message;
   auto removes_preview = body.data.empty() && body.name == wire::link_preview;
   if (!from.is_service() && !(removes_preview && of->by == from.user))
-    return {ec::forbidden, "only backends annotate messages; a sender may remove a link preview"};
+    return forbidden("only backends annotate messages",
+                     "use an API key, unless you remove the link preview of your own message");
   if (!body.data.empty())
     return set(from, body, *of);
   remove_annotation(room_, log_, from, body.seq, *of, body.name);

@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/scheduled_messages.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/additions/plain_refusal.hpp"
 #include "actors/core/room/moderation/forgetting.hpp"
 #include "actors/core/room/timeline/room_tasks.hpp"
@@ -154,8 +155,8 @@ void scheduled_messages::add(const waiting_request& x, const wire::schedule& bod
   if (room_.is_sealed())
     return log_.refuse(x, would_be_plain("scheduled messages"));
   if (room_.is_live())
-    return log_.refuse(
-      x, {ec::forbidden, "a live room stores nothing, so it has no scheduled messages"});
+    return log_.refuse(x, forbidden("a live room stores nothing, so it has no scheduled messages",
+                                    "use an ordinary room"));
   auto content = body.content;
   auto judged = room_.judges(from) ? room_.judge(from, content) : judged_text{};
   auto message = wire::encode_answer(

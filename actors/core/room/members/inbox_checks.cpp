@@ -1,5 +1,6 @@
 #include "actors/core/room/members/inbox_checks.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/net/backoff.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "schema/identity.hpp"
@@ -16,7 +17,7 @@ namespace parley::core {
 void refuse_probe(const waiting_request& x, room_log& log) {
   constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
   if (x.from->confined)
-    log.refuse(x, ec::forbidden, reaches_no_strangers);
+    log.refuse(x, {ec::forbidden, std::string{reaches_no_strangers}});
   else
     log.postpone(x, until_next_miss.count(), too_many_misses);
 }
@@ -59,7 +60,8 @@ bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
 bool inbox_checks::may_reach(const waiting_request& x, const person& whom, room_log& log) const {
   if (!of(whom.first).confined || x.from->is_trusted())
     return true;
-  log.refuse(x, ec::forbidden, "only the app reaches " + whom.second);
+  log.refuse(
+    x, forbidden("only the app reaches " + whom.second, "its backend must open the conversation"));
   return false;
 }
 

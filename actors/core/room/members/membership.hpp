@@ -26,9 +26,6 @@ seq_t store_member_event(room_state& room, room_log& log, const origin& from, wi
 /// Who asks is a member, and leaves.
 void let_go(room_state& room, room_log& log, const waiting_request& x);
 
-inline constexpr std::string_view only_backends_manage =
-  "only an API key with the scope 'rooms' makes a room managed";
-
 /// The room has no owner any more: the backend that asks leaves if it is the owner, and any other
 /// owner becomes an admin. Answers the request.
 void make_managed(room_state& room, room_log& log, const waiting_request& x);

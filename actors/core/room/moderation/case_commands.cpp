@@ -99,7 +99,8 @@ void case_commands::decide(const waiting_request& x, const wire::judge_case& bod
               else if (code == ec::conflict)
                 log_.refuse(x, {code, "the case was decided or has changed: read it again"});
               else
-                log_.refuse(x, {code, "only a case about messages can be erased"});
+                log_.refuse(x,
+                            {code, "only a case about messages can be erased; dismiss it instead"});
             });
 }
 

@@ -1,6 +1,7 @@
 #include "actors/core/room/moderation/moderation_log.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/requests.hpp"
 #include "schema/limits/safety.hpp"
@@ -56,7 +57,8 @@ void moderation_log::add_in_private(const origin& by, const wire::event& what) {
 void moderation_log::decide(const waiting_request& x, const wire::read_room_log& body) {
   auto code = room_.allows(*x.from, permission::see_log);
   if (code == ec::dissolved)
-    code = room_.has_rank_for(*x.from, permission::see_log) ? ec::none : ec::forbidden;
+    code = room_.has_rank_for(*x.from, permission::see_log) ? ec::none
+                                                            : refusals::lacks(permission::see_log);
   if (code != ec::none)
     return log_.refuse(x, code);
   auto before = body.before == 0 ? UINT64_MAX : body.before;

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/app_settings.hpp"
 
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "schema/json/app_data.hpp"
 #include "schema/limits/apps.hpp"
 
@@ -11,7 +12,7 @@ namespace {
 /// Refuses the request if not.
 bool is_of_backend(const room_state& room, room_log& log, const waiting_request& x) {
   if (!room.is_managed_by(*x.from))
-    log.refuse(x, ec::forbidden, only_backends_describe);
+    log.refuse(x, refusals::only_backends_describe());
   else if (room.conversation->dissolved)
     log.refuse(x, ec::dissolved);
   return room.is_managed_by(*x.from) && !room.conversation->dissolved;
@@ -42,7 +43,7 @@ void set_tags(room_state& room, room_log& log, const waiting_request& x,
 
 void set_sealable(room_state& room, room_log& log, const waiting_request& x, bool yes) {
   if (!room.conversation->managed)
-    log.refuse(x, ec::forbidden, only_managed_are_sealable);
+    log.refuse(x, refusals::only_managed_are_sealable());
   else if (std::exchange(room.conversation->sealable, yes) == yes)
     answer_unchanged(room, log, x);
   else

@@ -8,11 +8,6 @@ namespace parley::core {
 // Only backends write a room's data, its tags, its directory and the data of its memberships.
 // So clients can trust these, and they need no moderation. The events have no contents.
 
-inline constexpr std::string_view only_backends_describe =
-  "only an API key with the scope 'rooms' gives data, tags, a directory, 'sealable' or 'unless_blocked'";
-
-inline constexpr std::string_view only_managed_are_sealable = "'sealable' is for managed rooms";
-
 /// Refuses a request whose data would have more than `most` bytes.
 void refuse_data(const waiting_request& x, room_log& log, size_t most);
 

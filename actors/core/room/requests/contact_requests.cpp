@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/contact_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/timeline/stored_content.hpp"
@@ -37,7 +38,7 @@ void contact_requests::decide(const waiting_request& x, const wire::change_conta
   auto name = *normalize_name(body.name);
   person other{user_of(name), name};
   if (other.first == x.from->user)
-    return log_.refuse(x, ec::forbidden, "yourself");
+    return log_.refuse(x, forbidden("you cannot add or block yourself", "name another user"));
   auto mine = contact_relation::side_of(x.from->user, other.first);
   // A confined user must not learn which names have an account. So that user may block any name,
   // and such a block opens the way for no other change.

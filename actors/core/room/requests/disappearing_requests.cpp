@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/disappearing_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
 
@@ -28,9 +29,15 @@ void disappearing_requests::decide(const waiting_request& x, const wire::set_dis
 
 complaint disappearing_requests::may_set(const origin& from) const {
   if (room_.is_direct())
-    return room_.participant(from.user) != nullptr ? ec::none : ec::forbidden;
+    return room_.participant(from.user) != nullptr
+             ? ec::none
+             : forbidden("only the two users of a direct chat set its timer",
+                         "act for one of them with Parley-As");
   auto code = room_.allows(from, permission::set_timer);
-  return code == ec::none && room_.is_live() ? ec::forbidden : code;
+  return code == ec::none && room_.is_live()
+           ? forbidden("a live room stores nothing, so it has no disappearing messages",
+                       "use an ordinary room")
+           : code;
 }
 
 /// A switch makes the keys stale, so it counts as a commit of the member who asks for it.

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/export_requests.hpp"
 
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/limits/apps.hpp"
@@ -20,7 +21,7 @@ constexpr std::array<char, 2 * sizeof(uint64_t)> first_timers{};
 
 void export_requests::decide(const waiting_request& x, const wire::export_page& body) {
   if (!room_.is_read_by(*x.from))
-    return log_.refuse(x, ec::forbidden, only_backends_read);
+    return log_.refuse(x, refusals::needs_read_scope());
   if (!body.timers.empty())
     return read_timers(x, body.timers);
   std::vector<user_id> users;

@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/grow_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/growing.hpp"
@@ -86,8 +87,9 @@ void grow_requests::decide(const waiting_request& x, const wire::grow& body) {
                                .stopped = true});
   } else if (is_screened(*x.from)) {
     if (results_.has_no_result(with_name(x), body.counter, 0, digest_of(body.content)))
-      log_.refuse(x, ec::forbidden,
-                  "only services grow messages where a before-send hook or a word list applies");
+      log_.refuse(
+        x, forbidden("only services grow messages where a before-send hook or a word list applies",
+                     "send the whole message at once"));
     remove(x.from->user, body.counter);
   } else if (body.step == wire::grow_step::piece) {
     take_piece(with_name(x), body);
@@ -251,12 +253,14 @@ void grow_requests::decide(const waiting_request& x, const wire::read_growing& b
   log_.answer(x, piece_of(*known, 0, known->told));
 }
 
-ec grow_requests::may_stop(const origin& from, const growing* what) const {
+complaint grow_requests::may_stop(const origin& from, const growing* what) const {
   if (room_.participant(from.user) == nullptr)
     return ec::not_member;
   if (what == nullptr || !may_read(from.user, *what) || !may_write(*what))
     return ec::unknown_message;
-  return what->stoppable ? room_.allows_writing(from).code : ec::forbidden;
+  return what->stoppable
+           ? room_.allows_writing(from)
+           : forbidden("this message cannot be stopped", "its writer must set 'stoppable'");
 }
 
 bool grow_requests::ready(const waiting_request& x, const wire::stop_growing& body) {

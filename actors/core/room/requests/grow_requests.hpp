@@ -74,7 +74,7 @@ private:
   void end(const waiting_request& x, const wire::grow& body);
   void interrupt(const waiting_request& x, const wire::grow& body);
   void store_interrupted(const waiting_request& x, const growing& what, bool stopped);
-  ec may_stop(const origin& from, const growing* what) const;
+  complaint may_stop(const origin& from, const growing* what) const;
   void remove(user_id writer, uint64_t counter);
 
   bool is_screened(const origin& from) const;

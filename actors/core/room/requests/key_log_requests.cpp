@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/key_log_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
@@ -114,11 +115,12 @@ bool key_log_requests::may_seal_chat(const waiting_request& x) {
 bool key_log_requests::may_seal_room(const waiting_request& x) {
   auto& room = *room_.conversation;
   if (room_.is_live())
-    log_.refuse(x, ec::forbidden, "a live room cannot be sealed");
+    log_.refuse(x, forbidden("a live room cannot be sealed", "use an ordinary room"));
   else if (room.managed && !room.sealable)
-    log_.refuse(x, ec::forbidden, "the app has not made this room sealable");
+    log_.refuse(x, forbidden("the app has not made this room sealable",
+                             "its backend must set 'sealable' first"));
   else if (!room.managed && !room_.has_rank_for(*x.from, permission::seal))
-    log_.refuse(x, ec::forbidden, "only admins seal a room");
+    log_.refuse(x, forbidden("only admins seal a room", "ask a member with the permission 'seal'"));
   else if (room_.members.size() > room_.most_sealed_members())
     refuse_too_many_to_seal(room_, log_, x);
   else

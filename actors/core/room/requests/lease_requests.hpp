@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/room/room_state.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 #include "actors/core/room/webhook_places.hpp"
@@ -16,7 +17,7 @@ public:
 
   void decide(const waiting_request& x, const wire::settle& body) {
     if (!room_.is_read_by(*x.from))
-      log_.refuse(x, ec::forbidden, only_backends_read);
+      log_.refuse(x, refusals::needs_read_scope());
     else if (places_.settle({body.feed}, *feed_cursor::from(body.cursor),
                             std::chrono::seconds{body.keep}, log_))
       log_.answer(x, wire::done{});

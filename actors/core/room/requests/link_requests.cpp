@@ -1,5 +1,7 @@
 #include "actors/core/room/requests/link_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/safety.hpp"
 
@@ -83,7 +85,8 @@ void link_requests::decide(const waiting_request& x, const wire::enter& body) {
     return;
   auto before = room_.members.find(user);
   if (before != nullptr && before->removed && link->created <= before->since)
-    return log_.refuse(x, ec::forbidden, "who was removed needs a newer link");
+    return log_.refuse(
+      x, forbidden("you were removed after this link was made", "ask for a newer link"));
   if (!members_.let_in(x))
     return;
   --link->uses;
@@ -99,7 +102,7 @@ bool link_requests::ready(const waiting_request&, const wire::change_links&) {
 void link_requests::decide(const waiting_request& x, const wire::change_links& body) {
   auto& from = *x.from;
   if (room_.is_direct() || (!room_.members.current(from.user) && !room_.is_managed_by(from)))
-    return log_.refuse(x, room_.is_direct() ? ec::forbidden : ec::not_member);
+    return log_.refuse(x, room_.is_direct() ? refusals::needs_room() : ec::not_member);
   if (body.what == wire::link_change::revoke)
     revoke(from, body.id);
   else if (auto code = body.what == wire::link_change::make ? make(from, body) : ec::none;

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/apps.hpp"
@@ -19,7 +20,7 @@ list_requests::list_requests(room_state& room, room_log& log, lookups& reads)
 
 void list_requests::decide(const waiting_request& x, const wire::get_room&) {
   if (room_.is_direct())
-    return log_.refuse(x, ec::forbidden, "this is a direct chat");
+    return log_.refuse(x, refusals::needs_room());
   if (!room_.participant(x.from->user) && !room_.is_managed_by(*x.from))
     return log_.refuse(x, ec::not_member);
   auto shown = room_of(room_.id, *room_.conversation, x.from->is_service());

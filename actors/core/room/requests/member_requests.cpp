@@ -1,6 +1,9 @@
 #include "actors/core/room/requests/member_requests.hpp"
 
+#include "actors/core/access/field_rules.hpp"
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/client/body_digest.hpp"
@@ -46,13 +49,13 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   auto is_asked_for = body.managed || !body.key.empty();
   auto managed = is_asked_for || checks_.of(x.from->user).full;
   if (is_asked_for && !is_backend)
-    return log_.refuse(x, ec::forbidden, only_backends_manage);
+    return log_.refuse(x, refusals::only_backends_manage());
   if (body.has_app_fields() && !is_backend)
-    return log_.refuse(x, ec::forbidden, only_backends_describe);
+    return log_.refuse(x, refusals::only_backends_describe());
   if (managed && !is_backend)
     return log_.refuse(x, ec::too_many_conversations);
   if (body.sealable && !managed)
-    return log_.refuse(x, ec::forbidden, only_managed_are_sealable);
+    return log_.refuse(x, refusals::only_managed_are_sealable());
   if (body.sealed && !room_.rules.sealing)
     return log_.answer(x, wire::make_error(ec::unsupported, "sealing needs a node with --sealed"));
   if (!body.type.empty() && room_.type_named(body.type) == nullptr)
@@ -135,7 +138,8 @@ void member_requests::decide(const waiting_request& x, const wire::add_outsiders
   if (auto wrong = room_.allows(*x.from, permission::invite); wrong != ec::none)
     return log_.refuse(x, wrong);
   if (room_.tenant.empty())
-    return log_.refuse(x, {ec::forbidden, "only a room of a tenant has outsiders"});
+    return log_.refuse(
+      x, forbidden("only a room of a tenant has outsiders", "add the user as an ordinary member"));
   people who;
   if (!admit_all(x, body.outsiders, who))
     return;
@@ -231,13 +235,13 @@ void member_requests::decide(const waiting_request& x, const wire::join&) {
   auto before = room_.members.find(user);
   auto invited = room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited;
   if (!invited && x.from->lacks(user_right::join_rooms))
-    log_.refuse(x, {ec::forbidden, x.from->lack_of(user_right::join_rooms)});
+    log_.refuse(x, access::check_right(*x.from, user_right::join_rooms));
   else if (!invited && access == wire::room_access::by_request)
     ask_to_join(x);
   else if (!invited && access != wire::room_access::open)
-    log_.refuse(x, ec::forbidden);
+    log_.refuse(x, forbidden("this room is closed", "ask a member for an invitation"));
   else if (!invited && before != nullptr && before->removed)
-    log_.refuse(x, ec::forbidden, "who was removed comes back by invitation");
+    log_.refuse(x, forbidden("you were removed from this room", "ask a member for an invitation"));
   else
     let_in(x);
 }
@@ -250,7 +254,7 @@ bool member_requests::keeps_out(const waiting_request& x) {
   else if (banned)
     log_.refuse(x, ec::banned, room_.members.outsiders().at(user).reason);
   else if (x.from->tenant != room_.tenant)
-    log_.refuse(x, {ec::forbidden, "only the app's backend adds an outsider"});
+    log_.refuse(x, forbidden("only the app's backend adds an outsider", "ask it to add you again"));
   return room_.conversation->dissolved || banned || x.from->tenant != room_.tenant;
 }
 
@@ -300,9 +304,9 @@ void member_requests::decide(const waiting_request& x, const wire::kick& body) {
   std::erase_if(who, [this](const person& y) { return !room_.members.current(y.first); });
   for (auto& [user, name] : who)
     if (user == x.from->user)
-      return log_.refuse(x, ec::forbidden, "to go, leave the room");
+      return log_.refuse(x, forbidden("you cannot remove yourself", "leave the room instead"));
     else if (!room_.outranks(*x.from, user))
-      return log_.refuse(x, ec::forbidden, name);
+      return log_.refuse(x, refusals::not_outranked(name));
   if (!who.empty())
     trail_.add(*x.from, {wire::event_kind::removed, names_of(who)});
   change_members(room_, log_, x, wire::event_kind::removed, who);
@@ -312,7 +316,8 @@ void member_requests::decide(const waiting_request& x, const wire::kick& body) {
 void member_requests::decide(const waiting_request& x, const wire::leave&) {
   auto user = x.from->user;
   if (room_.is_direct())
-    return log_.refuse(x, ec::forbidden);
+    return log_.refuse(
+      x, forbidden("nobody can leave a direct chat", "hide it, or block the other user"));
   if (auto member = room_.members.current(user)) {
     // Without a session it is the node that asks, as for a user who has closed the account.
     if (auto wrong = room_.allows(*x.from, permission::leave); wrong != ec::none && x.from->session)

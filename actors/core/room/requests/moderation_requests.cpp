@@ -1,7 +1,9 @@
 #include "actors/core/room/requests/moderation_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/moderation/wipes.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/rooms.hpp"
@@ -89,7 +91,7 @@ void moderation_requests::decide(const waiting_request& x, const wire::change_me
         if (!room_.members.current(user))
           return log_.refuse(x, ec::not_member, name);
         else if (!room_.outranks(*x.from, user))
-          return log_.refuse(x, ec::forbidden, name);
+          return log_.refuse(x, refusals::not_outranked(name));
       return change_each(x, body, who);
   }
 }
@@ -103,7 +105,8 @@ complaint moderation_requests::may_give_role(const origin& from,
   if (room_.is_managed_by(from)
       || given.rank < room_.standing_of(*room_.members.current(from.user)).rank)
     return ec::none;
-  return {ec::forbidden, "you give only roles of a lower rank than yours"};
+  return forbidden("you give only roles of a lower rank than yours",
+                   "ask a member of a higher rank");
 }
 
 void moderation_requests::change_each(const waiting_request& x, const wire::change_members& body,
@@ -161,7 +164,7 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
   for (auto& [user, name] : who) {
     auto may = !room_.members.current(user) || room_.outranks(*x.from, user);
     if (user == x.from->user || !may)
-      return log_.refuse(x, ec::forbidden, name);
+      return log_.refuse(x, refusals::not_outranked(name));
     auto at = outsiders.find(user);
     if (at == outsiders.end() || !at->second.banned || at->second.until != how.until
         || at->second.reason != how.reason)

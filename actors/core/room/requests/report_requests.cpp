@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/report_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/moderation/evidence.hpp"
 #include "schema/limits/safety.hpp"
 
@@ -74,14 +75,14 @@ bool report_requests::know_kept_evidence(const wire::report& body) {
   return false;
 }
 
-ec report_requests::check(const waiting_request& x, const wire::report& body) const {
+complaint report_requests::check(const waiting_request& x, const wire::report& body) const {
   if (!evidence_ || (!body.seqs.empty() && !record_at(*evidence_, case_of(body))))
     return ec::unknown_message;
   if (body.conversation)
     return ec::none;
   auto user = user_of(*normalize_name(body.user));
   if (user == x.from->user)
-    return ec::forbidden;
+    return forbidden("you cannot report yourself", "name another user");
   return checks_.of(user).exists ? ec::none : ec::unknown_user;
 }
 
@@ -96,8 +97,8 @@ void report_requests::decide(const waiting_request& x, const wire::report& body)
   if (code != ec::none)
     return log_.refuse(x, code);
   if (auto seq = first_wrong_secret(*evidence, body.secrets); seq != 0)
-    return log_.refuse(x, ec::forbidden,
-                       "this is not the secret of message " + std::to_string(seq));
+    return log_.refuse(x, forbidden("this is not the secret of message " + std::to_string(seq),
+                                    "send the secret that decrypts it"));
   if (auto wait = checks_.of(x.from->user).wait_ms; wait != 0)
     return log_.postpone(x, time_us{wait} * 1000, "this account makes no more reports today");
   auto is_new = known->version == 0;

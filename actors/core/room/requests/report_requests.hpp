@@ -19,7 +19,7 @@ public:
   void decide(const waiting_request& x, const wire::report& body);
 
 private:
-  ec check(const waiting_request& x, const wire::report& body) const;
+  complaint check(const waiting_request& x, const wire::report& body) const;
   bool know_kept_evidence(const wire::report& body);
   record::report_case new_case(const wire::report& body, const record::evidence& evidence) const;
 

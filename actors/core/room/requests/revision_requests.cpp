@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/revision_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/additions/annotations.hpp"
 #include "actors/core/room/additions/polls.hpp"
 #include "actors/core/room/members/direct_chat.hpp"
@@ -173,7 +174,7 @@ bool revision_requests::recall_by_order(const origin& by, std::span<const seq_t>
 
 complaint revision_requests::edit(const origin& from, wire::revision& what, subject& of) {
   if (of.by != from.user)
-    return ec::forbidden;
+    return forbidden("only its author can edit a message", "reply to it instead");
   if (room_.now.trusted() > of.time + std::chrono::microseconds{limits::edit_within}.count())
     return ec::too_late;
   if (of.now.edits.size() >= limits::edits_per_message)
@@ -229,7 +230,11 @@ complaint revision_requests::may_recall(const origin& from, const subject& of) c
     return wrong;
   if (is_own)
     return room_.now.trusted() > of.time + within.count() ? ec::too_late : ec::none;
-  return wrong == ec::none && room_.outranks(from, of.by) ? ec::none : ec::forbidden;
+  return wrong == ec::none && room_.outranks(from, of.by)
+           ? ec::none
+           : forbidden(
+               "you can recall only the messages of members of a lower rank, in a room that is not dissolved",
+               "hide or report the message instead");
 }
 
 /// Gives the record that tells of it, which has to be stored next.

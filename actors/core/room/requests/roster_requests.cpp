@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/roster_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
@@ -52,7 +53,8 @@ void roster_requests::decide(const waiting_request& x, const wire::set_roster& b
 
 complaint roster_requests::check(const origin& from, const wire::set_roster& body) const {
   if (!room_.is_managed_by(from) || !room_.conversation->managed)
-    return {ec::forbidden, "a roster needs a managed room, and an API key with the scope 'rooms'"};
+    return forbidden("a roster needs a managed room, and an API key with the scope 'rooms'",
+                     "make the room managed with such a key");
   if (room_.conversation->dissolved)
     return ec::dissolved;
   auto type = room_.type_named(body.type);

@@ -1,7 +1,10 @@
 #include "actors/core/room/requests/send_requests.hpp"
 
+#include "actors/core/access/field_rules.hpp"
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/room/timeline/stored_content.hpp"
@@ -121,9 +124,9 @@ complaint send_requests::check_extra(const origin& from, const wire::content& x)
   if (extra.reply_to != 0 && !room_.may_refer_to(from, extra.reply_to))
     return ec::unknown_message;
   if (extra.poll && room_.is_live())
-    return {ec::forbidden, "a live room stores nothing, so it has no polls"};
+    return forbidden("a live room stores nothing, so it has no polls", "use an ordinary room");
   if (extra.mention_all && !room_.may_mention_all(from))
-    return {ec::forbidden, lack_of(permissions, permission::mention_all)};
+    return refusals::lacks(permission::mention_all);
   if (extra.thread != 0)
     if (auto wrong = threads_.check_reply(from, extra.thread); wrong != ec::none)
       return wrong;
@@ -156,7 +159,7 @@ std::optional<person> send_requests::admit_direct(const waiting_request& x,
   person to{user_of(*name), *name};
   person own{from.user, from.name};
   if (from.lacks(user_right::begin_chats)) {
-    log_.refuse(x, {ec::forbidden, from.lack_of(user_right::begin_chats)});
+    log_.refuse(x, access::check_right(from, user_right::begin_chats));
     return std::nullopt;
   }
   if (!checks_.admits(x, log_) || !checks_.may_name_users(x, log_))
@@ -286,7 +289,8 @@ void send_requests::decide(const waiting_request& x, const wire::broadcast& body
 /// Answered at once: there is nothing to wait for.
 void send_requests::say_live(const waiting_request& x, const wire::send& body, as_sent sent) {
   if (!wire::files_of(body.content).empty())
-    return log_.refuse(x, ec::forbidden, "nobody could fetch a file that no message names");
+    return log_.refuse(
+      x, forbidden("a live room stores nothing, so it has no files", "use an ordinary room"));
   room_.last_time = std::max(room_.last_time, room_.now.wall);
   results_.remember_live(*x.from, body.counter, sent.digest);
   room_.out->answer(x.from->session, x.what.number,

@@ -1,6 +1,8 @@
 #include "actors/core/room/requests/settings_requests.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/refusals.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/requests.hpp"
@@ -12,8 +14,6 @@
 namespace parley::core {
 
 namespace {
-
-constexpr std::string_view has_no_owner = "a managed room has no owner";
 
 permission permission_for(const wire::change_room& x) {
   switch (x.what) {
@@ -74,7 +74,8 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
   auto changed = [&](wire::event what) { change_conversation(room_, log_, x, std::move(what)); };
   if (!now.type.empty()
       && (body.what == wire::room_change::inviters || needed == permission::open_mention_all))
-    return log_.refuse(x, {ec::forbidden, "the room's type says who may do that"});
+    return log_.refuse(x, forbidden("the room's type says who may do that",
+                                    "change the permissions of the type instead"));
   auto is_title = body.what == wire::room_change::title;
   auto judged =
     is_title || body.what == wire::room_change::announcement
@@ -165,14 +166,15 @@ void settings_requests::share(const waiting_request& x, wire::history_access how
   else if (x.from->is_backend_with(scope::read))
     change(1, past_shared);
   else
-    log_.refuse(x, ec::forbidden, "only an API key with the scope 'read' shares the past");
+    log_.refuse(x, forbidden("only an API key with the scope 'read' shares the past",
+                             "use such a key, or set 'history' to 'shared'"));
 }
 
 // -- the owner ------------------------------------------------------------------------------
 
 void settings_requests::manage(const waiting_request& x) {
   if (!room_.is_managed_by(*x.from))
-    log_.refuse(x, ec::forbidden, only_backends_manage);
+    log_.refuse(x, refusals::only_backends_manage());
   else if (room_.conversation->managed)
     log_.answer(x, wire::change{room_.id, room_.head, false});
   else
@@ -183,7 +185,7 @@ void settings_requests::manage(const waiting_request& x) {
 void settings_requests::offer(const waiting_request& x, std::string_view to) {
   constexpr std::chrono::microseconds holds = limits::offer_for;
   if (room_.conversation->managed)
-    return log_.refuse(x, ec::forbidden, has_no_owner);
+    return log_.refuse(x, refusals::has_no_owner());
   auto name = normalize_name(to);
   auto heir = room_.members.current(name ? user_of(*name) : user_id{});
   if (heir == nullptr)
@@ -204,15 +206,16 @@ void settings_requests::claim(const waiting_request& x) {
   auto& now = *room_.conversation;
   auto member = room_.members.current(x.from->user);
   if (member == nullptr || room_.is_direct())
-    return log_.refuse(x, room_.is_direct() ? ec::forbidden : ec::not_member);
+    return log_.refuse(x, room_.is_direct() ? refusals::needs_room() : ec::not_member);
   if (now.dissolved)
     return log_.refuse(x, ec::dissolved);
   if (now.managed)
-    return log_.refuse(x, ec::forbidden, has_no_owner);
+    return log_.refuse(x, refusals::has_no_owner());
   if (member->owner)
     return log_.answer(x, wire::change{room_.id, room_.head, false});
   if (offered_to(now, room_.now.trusted()) != x.from->name && !inherits(*member))
-    return log_.refuse(x, ec::forbidden);
+    return log_.refuse(x, forbidden("the room is not offered to you, and you do not inherit it",
+                                    "ask its owner to transfer it"));
   for (auto& [user, other] : room_.members.members())
     if (other.owner)
       room_.members.appoint(user, wire::room_role::admin, log_.rows());

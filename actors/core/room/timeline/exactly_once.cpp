@@ -1,4 +1,5 @@
 #include "actors/core/room/timeline/exactly_once.hpp"
+#include "actors/core/access/forbidden.hpp"
 #include "schema/limits/messages.hpp"
 
 #include <algorithm>
@@ -67,7 +68,11 @@ bool exactly_once::has_no_result(const waiting_request& x, uint64_t counter, uin
     case client_ids::verdict::fresh:
       return true;
     case client_ids::verdict::duplicate:
-      if (found.refused != ec::none)
+      if (found.refused == ec::forbidden) // Only the code is stored.
+        log_.refuse(
+          x, forbidden("this repeats a request that was forbidden",
+                       "send it with a new counter or Idempotency-Key to have it checked again"));
+      else if (found.refused != ec::none)
         log_.refuse(x, found.refused);
       else
         log_.answer(x, wire::sent{room_.id, found.seq, found.time, true, 0, found.rewritten});

@@ -22,7 +22,7 @@ struct feed_call {
   std::chrono::milliseconds wait{}; ///< That is left.
   uint64_t asked = 0;               ///< The shards of this round, a bit for each.
   size_t unsettled = 0;
-  std::optional<wire::error> refusal{}; ///< Without its text.
+  complaint refusal = ec::none;
   nlohmann::json conflicts = nlohmann::json::array();
 };
 
@@ -69,7 +69,7 @@ void note_settled(feed_call& call, const std::string& cursor, const wire::server
   if (refused->code == ec::conflict || refused->code == ec::unknown_conversation)
     call.conflicts.push_back(cursor);
   else
-    call.refusal = wire::make_error(refused->code);
+    call.refusal = {refused->code, std::string{refused->text}};
 }
 
 /// Reads the body, and settles its cursors side by side. `then` follows unless one was refused.
@@ -107,7 +107,8 @@ void settle_cursors(http_call& x, bool pulls,
              [&x, call, then, cursor = to_hex(bytes)](const wire::server_body& said) {
                note_settled(*call, cursor, said);
                if (--call->unsettled == 0)
-                 call->refusal ? x.refuse(*call->refusal) : then(call);
+                 call->refusal != ec::none ? x.refuse(call->refusal.code, call->refusal.text)
+                                           : then(call);
              });
 }
 
