@@ -60,13 +60,19 @@ inline standing standing_of(wire::room_role role, std::string_view app_role,
   return listed != nullptr ? standing{listed->can, listed->rank} : result;
 }
 
+/// Returns true if the content is a reply that does not ask for a place in the room's timeline.
+inline bool is_only_for_thread(const wire::content& x) noexcept {
+  return x.thread() != 0 && !x.extra->also_in_room && !x.extra->mention_all;
+}
+
 /// Returns the permissions that a new message with this content needs.
 inline permission_set needed_to_send(const wire::content& x) {
   if (!x.extra)
     return set_of(permission::write);
   auto sealed = x.as_sealed();
   auto has_files = x.as_file() || x.has_attachments() || (sealed && !sealed->files.empty());
-  return set_of(x.thread() != 0 ? permission::reply : permission::write)
+  return (is_only_for_thread(x) ? 0 : set_of(permission::write))
+         | (x.thread() != 0 ? set_of(permission::reply) : 0)
          | (has_files ? set_of(permission::attach) : 0);
 }
 

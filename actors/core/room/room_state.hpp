@@ -174,8 +174,7 @@ struct room_state {
 
   /// Returns true if a new message with this content belongs only to its thread.
   bool keeps_apart(const wire::content& x) const noexcept {
-    return x.thread() != 0 && !x.extra->also_in_room && !x.extra->mention_all && type() != nullptr
-           && type()->threads_apart;
+    return is_only_for_thread(x) && type() != nullptr && type()->threads_apart;
   }
 
   standing standing_of(const record::member& x) const {

@@ -1,0 +1,41 @@
+#!/usr/bin/env python3
+"""A permission guards every request that has its effect."""
+import time
+import unittest
+from typing import Any
+
+from app_backend import User, unique
+from tenant_backend import OneNode
+
+
+class Effects(OneNode):
+    def setUp(self) -> None:
+        self.north = self.tenant()
+        self.owner, self.ada, self.bob = (self.user_in(self.north) for _ in range(3))
+
+    def typed_room(self, *roles: dict[str, Any], **settings: Any) -> str:
+        self.kind = unique("type")
+        self.does(self.key, f"PUT room-types/{self.kind}", {"roles": list(roles), **settings})
+        room = self.room_of(self.owner, self.ada, self.bob, access="open")
+        self.does(self.north, f"PATCH rooms/{room}", {"type": self.kind})
+        return room
+
+    def appoint(self, room: str, user: User, role: str) -> None:
+        self.does(self.north, f"PATCH rooms/{room}/members/{user.id}",
+                  {"role" if role == "admin" else "app_role": role})
+
+    def test_a_reply_enters_the_timeline_only_with_write(self) -> None:
+        room = self.typed_room({"name": "member", "can": ["reply", "mention_all"]},
+                               threads_apart=True)
+        reply = {"text": "reply", "thread": self.send(self.owner.token, room, "root")}
+        later = {**reply, "at": int(time.time() + 3600) * 10**6}
+        for path, body in (("messages", reply), ("scheduled", later)):
+            route = f"POST conversations/{room}/{path}"
+            self.does(self.ada.token, route, body)
+            for field in ("also_in_room", "mention_all"):
+                self.lacks("write", self.ada.token, route, {**body, field: True})
+                self.does(self.owner.token, route, {**body, field: True})
+
+
+if __name__ == "__main__":
+    unittest.main()
