@@ -181,6 +181,12 @@ struct room_state {
     return core::standing_of(x.role(), x.app_role, *conversation, type());
   }
 
+  /// Returns true if the member may get receipts and typing indicators, which reveal other members.
+  bool shows_members_to(const record::member& x) const {
+    return conversation->type.empty()
+           || (standing_of(x).can & set_of(permission::see_members)) != 0;
+  }
+
   /// Returns the permissions that a member of a room has now.
   permission_set can(const record::member& x) const;
 

@@ -36,6 +36,20 @@ class Effects(OneNode):
                 self.lacks("write", self.ada.token, route, {**body, field: True})
                 self.does(self.owner.token, route, {**body, field: True})
 
+    def test_receipts_and_typing_reach_only_members_with_see_members(self) -> None:
+        room = self.typed_room({"name": "member", "can": ["write"]}, hide_member_events=True)
+        owner, ada, bob = (self.stream(x.token) for x in (self.owner, self.ada, self.bob))
+        seq = self.send(self.north, room, "first")
+        for phone in (owner, ada, bob):
+            phone.pushed("first")
+        self.does(self.bob.token, f"PUT conversations/{room}/read", {"seq": seq})
+        self.assertIn("done", bob.ask("typing", conversation=room))
+        owner.frame(lambda x: x.get("receipt", {}).get("read") == seq)
+        owner.frame(lambda x: "typing" in x)
+        self.send(self.north, room, "last")
+        ada.pushed("last")
+        self.assertEqual([x for x in ada.frames if x.keys() & {"receipt", "typing"}], [])
+
 
 if __name__ == "__main__":
     unittest.main()

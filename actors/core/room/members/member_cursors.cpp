@@ -67,7 +67,7 @@ void member_cursors::tell(user_id user, const audience& online) const {
                      room_.out->tells, [&](user_id to) {
                        auto other = to == user ? nullptr : room_.members.find(to);
                        if (other == nullptr || member.block_of(to) != nullptr
-                           || other->block_of(user) != nullptr)
+                           || other->block_of(user) != nullptr || !room_.shows_members_to(*other))
                          return false;
                        discreet_ones |= other->discreet;
                        return other->discreet == discreet;

@@ -258,9 +258,12 @@ void send_requests::decide(const waiting_request& x, const wire::typing&) {
   at->second = now;
   auto news = wire::encode_answer(0, wire::typing{room_.id, x.from->user});
   if (room_.members.current(x.from->user)) // Not of a view that is shut.
-    online_.tell_some(
-      room_.id, show{std::move(news), true}, room_.out->tells,
-      [this, by = x.from->user](user_id to) { return to != by && !room_.are_apart(by, to); });
+    online_.tell_some(room_.id, show{std::move(news), true}, room_.out->tells,
+                      [this, by = x.from->user](user_id to) {
+                        auto member = room_.members.find(to);
+                        return to != by && member != nullptr && room_.shows_members_to(*member)
+                               && !room_.are_apart(by, to);
+                      });
 }
 
 // -- broadcasts -----------------------------------------------------------------------------
