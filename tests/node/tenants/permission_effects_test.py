@@ -6,6 +6,7 @@ from typing import Any
 
 from app_backend import User, unique
 from tenant_backend import OneNode
+from webhook_receiver import wait_for
 
 
 class Effects(OneNode):
@@ -49,6 +50,26 @@ class Effects(OneNode):
         self.send(self.north, room, "last")
         ada.pushed("last")
         self.assertEqual([x for x in ada.frames if x.keys() & {"receipt", "typing"}], [])
+
+    def test_the_highest_rank_inherits_a_room(self) -> None:
+        for lower, higher in (("", "teacher"), ("admin", "teacher"), ("guest", "")):
+            room = self.typed_room({"name": "teacher", "can": [], "rank": 60},
+                                   {"name": "guest", "can": [], "rank": 5})
+            for user, role in ((self.ada, lower), (self.bob, higher)):
+                if role:
+                    self.appoint(room, user, role)
+            claim = f"PATCH rooms/{room}", {"claim": True}
+            self.refused("forbidden", self.bob.token, *claim)
+            self.does(self.owner.token, f"DELETE rooms/{room}/members/me")
+            self.refused("forbidden", self.ada.token, *claim)
+            self.does(self.bob.token, *claim)
+
+    def test_nobody_inherits_a_room_whose_type_was_deleted(self) -> None:
+        room = self.typed_room()
+        self.does(self.owner.token, f"DELETE rooms/{room}/members/me")
+        self.does(self.key, f"DELETE room-types/{self.kind}")
+        wait_for(lambda: "can" not in self.does(self.ada.token, f"GET rooms/{room}"))
+        self.refused("forbidden", self.ada.token, f"PATCH rooms/{room}", {"claim": True})
 
 
 if __name__ == "__main__":

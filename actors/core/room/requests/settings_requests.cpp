@@ -10,6 +10,7 @@
 #include "schema/limits/safety.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 namespace parley::core {
 
@@ -229,11 +230,14 @@ void settings_requests::claim(const waiting_request& x) {
   change_conversation(room_, log_, x, std::move(what));
 }
 
-/// A room without an owner is for its admins; without any, for those who were in it before the
-/// owner left; without those, for every member.
+/// The highest rank inherits a room without an owner. Up to the rank of `member`, those who joined
+/// before the owner left come first. The ranks of a deleted type are unknown, so nobody inherits.
 bool settings_requests::inherits(const record::member& who) const {
+  if (!room_.conversation->type.empty() && room_.type() == nullptr)
+    return false;
   auto rank = [this](const record::member& x) {
-    return std::pair{x.role(), x.admin || is_senior(*room_.conversation, x)};
+    auto own = room_.standing_of(x).rank;
+    return std::tuple{x.owner, own, own > role_ranks.front() || is_senior(*room_.conversation, x)};
   };
   return std::ranges::none_of(room_.members.members(), [&](const auto& x) {
     return x.second.left == 0 && rank(x.second) > rank(who);
