@@ -71,6 +71,19 @@ class Effects(OneNode):
         wait_for(lambda: "can" not in self.does(self.ada.token, f"GET rooms/{room}"))
         self.refused("forbidden", self.ada.token, f"PATCH rooms/{room}", {"claim": True})
 
+    def test_a_ban_wipes_messages_only_with_recall_others(self) -> None:
+        room = self.typed_room({"name": "guard", "can": ["ban"]},
+                               {"name": "moderator", "can": ["ban", "recall_others"]})
+        self.send(self.bob.token, room, "spam")
+        ban = f"PUT rooms/{room}/bans/@{self.bob.name}"
+        self.appoint(room, self.ada, "guard")
+        self.lacks("recall_others", self.ada.token, ban, {"wipe": 3600})
+        self.does(self.ada.token, ban, {})
+        self.assertEqual(self.texts(self.owner.token, room), ["spam"])
+        self.appoint(room, self.ada, "moderator")
+        self.does(self.ada.token, ban, {"wipe": 3600})
+        wait_for(lambda: not self.texts(self.owner.token, room))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -148,7 +148,8 @@ void moderation_requests::forgive(user_id user) {
 }
 
 void moderation_requests::decide(const waiting_request& x, const wire::expel& body) {
-  if (auto code = room_.allows(*x.from, permission::ban); code != ec::none)
+  auto needed = set_of(permission::ban) | (body.wipe != 0 ? set_of(permission::recall_others) : 0);
+  if (auto code = room_.allows(*x.from, needed); code != ec::none)
     return log_.refuse(x, code);
   people who;
   std::string_view culprit;
@@ -162,7 +163,7 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
   auto& outsiders = room_.members.outsiders();
   people fresh;
   for (auto& [user, name] : who) {
-    auto may = !room_.members.current(user) || room_.outranks(*x.from, user);
+    auto may = (!room_.members.current(user) && how.wipe == 0) || room_.outranks(*x.from, user);
     if (user == x.from->user || !may)
       return log_.refuse(x, refusals::not_outranked(name));
     auto at = outsiders.find(user);
