@@ -84,6 +84,22 @@ class Effects(OneNode):
         self.does(self.ada.token, ban, {"wipe": 3600})
         wait_for(lambda: not self.texts(self.owner.token, room))
 
+    def test_only_a_role_below_member_outlasts_leaving(self) -> None:
+        room = self.typed_room({"name": "guest", "can": ["leave"], "rank": 5},
+                               {"name": "teacher", "can": ["leave"]})
+        for user, role in ((self.ada, "guest"), (self.bob, "teacher")):
+            self.appoint(room, user, role)
+            self.does(user.token, f"DELETE rooms/{room}/members/me")
+            self.does(user.token, f"PUT rooms/{room}/members/me")
+        send = f"POST conversations/{room}/messages", {"text": "back"}
+        self.lacks("write", self.ada.token, *send)
+        self.does(self.bob.token, *send)
+        self.does(self.ada.token, f"DELETE rooms/{room}/members/me")
+        self.does(self.bob.token, f"POST rooms/{room}/members", {"members": [self.ada.name]})
+        self.lacks("write", self.ada.token, *send)
+        self.does(self.north, f"PATCH rooms/{room}/members/{self.ada.id}", {"role": "member"})
+        self.does(self.ada.token, *send)
+
 
 if __name__ == "__main__":
     unittest.main()

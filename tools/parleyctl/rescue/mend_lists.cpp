@@ -106,7 +106,7 @@ private:
     member.left = head_.seq;
     member.since = x_.now;
     member.owner = member.admin = member.senior = member.rests = member.has_note = false;
-    member.data = member.app_role = {};
+    member.data = {}; // The room decides at the next join whether the app role still applies.
     x_.rows.put(keys::member(id_, user), member);
     x_.rows.erase(keys::change_note(user, id_));
     x_.found.add(finding::kept_departure, in_hex(id_));

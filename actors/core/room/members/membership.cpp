@@ -102,7 +102,8 @@ record::outbox move_members(room_state& room, room_log& log, const origin& from,
     member.removed = !enters && kind != event::left;
     member.admin = member.senior = false;
     member.data.clear();
-    member.app_role.clear();
+    if (!is_restricted_role(room, member.app_role))
+      member.app_role.clear();
     member.owner = kind == event::created && user == from.user;
     if (enters && user == from.user && from.is_service())
       member.outsider = !from.bound && !room.tenant.empty();

@@ -95,6 +95,12 @@ inline std::string_view offered_to(const record::conversation& x, time_us now) {
 /// What the list of a member is to say of the conversation.
 record::membership listed_as(const room_state& room, user_id user, const std::string& title);
 
+/// Returns true if the app role ranks below `member`. Like a mute, such a role outlasts a stay.
+inline bool is_restricted_role(const room_state& room, std::string_view app_role) {
+  return standing_of(wire::room_role::member, app_role, *room.conversation, room.type()).rank
+         < role_ranks.front();
+}
+
 /// Returns true if the member was in the room before its owner left.
 inline bool is_senior(const record::conversation& room, const record::member& x) {
   return room.orphaned == record::orphaned_before_import ? x.senior : x.joined < room.orphaned;

@@ -530,7 +530,6 @@ void import_requests::put_member(const wire::member_state& x) {
       conversation.key.empty() && (conversation.managed || (known != nullptr && known->owner));
     member.owner = x.role == wire::room_role::owner && may_own;
     member.admin = x.role != wire::room_role::member && !member.owner;
-    member.app_role = x.app_role;
     member.senior = x.senior;
     member.vouched = x.newcomer_since == 0;
     member.since = member.vouched ? member.since : std::min(x.newcomer_since, room_.now.wall);
@@ -538,6 +537,8 @@ void import_requests::put_member(const wire::member_state& x) {
   }
   if (!room_.is_direct()) { // A mute outlasts a stay.
     member.muted_until = x.muted_until;
+    if (member.left == 0 || is_restricted_role(room_, x.app_role))
+      member.app_role = x.app_role;
     member.outsider = checks_.of(user).outsider;
     member.removed = x.removed && member.left != 0;
   }

@@ -97,8 +97,7 @@ std::optional<export_line> member_line(std::string_view user, const wire::member
   auto has_settings = stays.back().is_open && !of.direct;
   if (has_settings && x.role != wire::room_role::member)
     result["role"] = wire::name_of(x.role);
-  if (has_settings)
-    put_text(result, "app_role", x.app_role);
+  put_text(result, "app_role", x.app_role);
   put_stays(result, stays);
   put_read(result, x, stays.back(), messages);
   put_hidden(result, x, of.head.shared_from, messages);
