@@ -15,13 +15,14 @@ class Additions(PushApp):
     def test_a_message_brings_its_own_words_unless_the_device_hides_texts(self) -> None:
         phone, discreet = self.phone(self.bob), self.phone(self.bob, hide_text=True)
         _, seq = self.chat(self.ada, self.bob, "text", summary="An order")
-        self.assertEqual(phone.gets(seq=seq).words[1], "An order")
+        sender, text = phone.gets(seq=seq).words
+        self.assertEqual(text, "An order")
         self.read(self.bob, f"@{self.ada.name}", seq)
         _, seq = self.chat(self.ada, self.bob, "text",
                            push={"title": "Parcel", "text": "Monday", "sound": "parcel.caf"})
-        self.assertEqual(phone.gets(seq=seq).words, ("Parcel", "Monday"))
+        self.assertEqual(phone.gets(seq=seq).words, (f"{sender}: Parcel", "Monday"))
         self.assertIn("parcel.caf", str(phone.requests))
-        self.assertFalse({"Parcel", "Monday"} & {*discreet.gets(seq=seq).words})
+        self.assertNotRegex(str(discreet.gets(seq=seq).words), "Parcel|Monday")
 
     def test_a_reply_apart_notifies_only_the_followers_of_its_thread(self) -> None:
         self.does(add_key(self.node, "configure"), "PUT room-types/team", {"threads_apart": True})

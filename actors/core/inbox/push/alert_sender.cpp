@@ -157,21 +157,22 @@ void alert_sender::read_message(attempt x, const rows& found) {
 /// A sender whose shard does not answer is shown by the name in the message.
 void alert_sender::read_sender(attempt x, const frame& message, const rows& found) {
   auto shown = stored_message_of(message).value_or(wire::message{});
-  std::string sender{shown.sender_name};
+  push_sender sender{std::string{shown.sender_name}, shown.sender_name == service_name};
   for (size_t i = 0; found.code == ec::none && i < found.results.size(); ++i)
     for (auto& row : found.results[i])
       if (i != 0) {
         shown.body = stored_message_of(row.value).value_or(shown).body;
-      } else if (auto account = record::decode<record::account>(row.value.bytes());
-                 account && !account->profile.display_name.empty()) {
-        sender = account->profile.display_name;
+      } else if (auto account = record::decode<record::account>(row.value.bytes())) {
+        sender.is_service = account->role == record::role::service;
+        if (!account->profile.display_name.empty())
+          sender.name = account->profile.display_name;
       }
   read_mentioned(std::move(x), shown, std::move(sender));
 }
 
 /// Gives the text the current names of mentioned users. A name that can be guessed counts only for
 /// a member, or else a sender could try which of them have an account.
-void alert_sender::read_mentioned(attempt x, const wire::message& shown, std::string sender) {
+void alert_sender::read_mentioned(attempt x, const wire::message& shown, push_sender sender) {
   auto content = wire::content_of(shown);
   std::vector<query> queries;
   if (content != nullptr)
@@ -203,7 +204,7 @@ void alert_sender::read_mentioned(attempt x, const wire::message& shown, std::st
 }
 
 /// The state, the token and the app may have changed during the reads.
-void alert_sender::send(attempt x, const wire::message* shown, std::string_view sender) {
+void alert_sender::send(attempt x, const wire::message* shown, const push_sender& sender) {
   auto& job = x.job;
   auto& course = book_.course_of(x.device);
   auto now = book_.find(x.conversation);

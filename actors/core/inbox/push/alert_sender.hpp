@@ -3,6 +3,7 @@
 #include "actors/core/inbox/push/device_pace.hpp"
 #include "actors/core/inbox/push/push_tokens.hpp"
 
+#include "actors/core/inbox/push/push_content.hpp"
 #include <functional>
 #include <map>
 
@@ -50,8 +51,8 @@ private:
   void begin(conversation_id id, const record::lack& of);
   void read_message(attempt x, const rows& found);
   void read_sender(attempt x, const frame& message, const rows& found);
-  void read_mentioned(attempt x, const wire::message& shown, std::string sender);
-  void send(attempt x, const wire::message* shown, std::string_view sender);
+  void read_mentioned(attempt x, const wire::message& shown, push_sender sender);
+  void send(attempt x, const wire::message* shown, const push_sender& sender);
   void send(device_id device, push_job job, std::function<void(const push_result&)> then);
   void end(const attempt& x, const push_result& result);
 

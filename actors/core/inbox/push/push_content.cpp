@@ -30,18 +30,24 @@ push_kind kind_of_push(const record::alerted& x, record::need what) {
   return what == record::need::badge ? push_kind::badge : static_cast<push_kind>(x.kind);
 }
 
-void put_words(push_job& job, const record::mailbox& box, std::string_view sender,
+void put_words(push_job& job, const record::mailbox& box, const push_sender& sender,
                const wire::content* content, bool app_has_text) {
   auto is_direct = box.kind == wire::conversation_kind::direct;
-  std::string text = is_direct || content == nullptr ? "" : std::string{sender} + ": ";
   auto shows_text =
     app_has_text && !job.to.hide_text && content != nullptr && content->expires() == 0;
-  text += cut_to(words_of_push(job, content, shows_text), limits::push_text_bytes);
   auto own = content != nullptr && content->extra ? content->extra->push : wire::push_text{};
   if (!shows_text)
     own.title = own.text = {};
-  job.title = cut_to(own_or(own.title, is_direct ? sender : box.title), limits::push_text_bytes);
-  job.text = cut_to(own_or(own.text, text), limits::push_text_bytes);
+  auto line = [&sender](bool names_sender, std::string_view words) {
+    auto result = names_sender ? sender.name + ": " : std::string{};
+    result += cut_to(words, limits::push_text_bytes);
+    return std::string{cut_to(result, limits::push_text_bytes)};
+  };
+  auto in_title = !sender.is_service && !own.title.empty();
+  auto in_text =
+    !is_direct && content != nullptr && (sender.is_service ? own.text.empty() : !in_title);
+  job.title = line(in_title, own_or(own.title, is_direct ? sender.name : box.title));
+  job.text = line(in_text, own_or(own.text, words_of_push(job, content, shows_text)));
   job.sound = own.sound;
 }
 
