@@ -6,6 +6,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/messages.hpp"
 
+#include "schema/client/written_texts.hpp"
 #include <algorithm>
 #include <bit>
 
@@ -163,23 +164,14 @@ judged_text room_state::judge(const origin& who, wire::content& x) {
     x = with_text(x, result.text);
   if (!x.extra)
     return result;
-  std::vector<std::string_view> labels;
-  for (auto& file : x.extra->attachments)
-    labels.push_back(file.name);
-  if (auto file = x.as_file())
-    labels.push_back(file->name);
-  if (auto place = std::get_if<wire::location>(&x.extra->thing))
-    labels.push_back(place->label);
-  if (auto poll = x.as_poll())
-    labels.insert(labels.end(), poll->options.begin(), poll->options.end());
-  if (x.extra->has_additions())
-    labels.insert(labels.end(), {x.extra->summary, x.extra->push.title, x.extra->push.text});
-  for (auto label : labels) {
+  wire::for_each_text(x, [this, &result](wire::text_field field, std::string_view label) {
+    if (field == wire::text_field::text)
+      return;
     auto one = judge_text(label, {}, {tenant_policy.words(), type_policy.words()});
     result.refused = result.refused || one.refused || one.rewritten;
     if (flagged.empty())
       flagged = one.flagged;
-  }
+  });
   return result;
 }
 

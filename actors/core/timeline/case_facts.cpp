@@ -8,6 +8,7 @@
 #include "schema/identity.hpp"
 #include "schema/sealed/body.hpp"
 
+#include "schema/client/written_texts.hpp"
 #include <algorithm>
 #include <array>
 
@@ -27,6 +28,29 @@ fact fact_of(const wire::file& x) {
   return result;
 }
 
+/// Adds the texts that add_plain() does not show as the message itself or with its files.
+void add_further_texts(facts& out, const wire::content& x) {
+  facts options;
+  wire::for_each_text(x, [&out, &options](wire::text_field field, std::string_view text) {
+    switch (field) {
+      case wire::text_field::poll_option:
+        return options.push_back({"option", text});
+      case wire::text_field::summary:
+        return out.push_back({"summary", text});
+      case wire::text_field::push_title:
+        return out.push_back({"push-title", text});
+      case wire::text_field::push_text:
+        return out.push_back({"push-text", text});
+      case wire::text_field::text:
+      case wire::text_field::file_name:
+      case wire::text_field::label:
+        break;
+    }
+  });
+  if (!options.empty())
+    out.push_back({"poll", fact::list{options.size()}, options});
+}
+
 void add_plain(facts& out, const wire::content& x) {
   auto thing = x.extra ? &x.extra->thing : nullptr;
   if (auto file = std::get_if<wire::file>(thing))
@@ -41,6 +65,7 @@ void add_plain(facts& out, const wire::content& x) {
     out.push_back({"text", x.body});
   else
     out.insert(out.end(), {{"custom", x.kind}, {"body", to_hex(x.body)}});
+  add_further_texts(out, x);
   auto files = wire::files_of(x);
   facts others;
   for (auto& file : std::span{files}.subspan(std::get_if<wire::file>(thing) != nullptr ? 1 : 0))

@@ -4,6 +4,7 @@
 #include "schema/limits/messages.hpp"
 #include "schema/words/search_terms.hpp"
 
+#include "schema/client/written_texts.hpp"
 #include <set>
 
 namespace parley::core {
@@ -13,9 +14,13 @@ namespace {
 std::string text_of(const wire::content& x) {
   if (!x.kind.empty())
     return {};
-  std::string result{x.body};
-  for (auto& file : wire::shown_files(x))
-    result.append("\n").append(file.name);
+  std::string result;
+  wire::for_each_text(x, [&result](wire::text_field field, std::string_view text) {
+    if (field == wire::text_field::text)
+      result.append(text);
+    else if (field == wire::text_field::file_name)
+      result.append("\n").append(text);
+  });
   return result;
 }
 
