@@ -1,5 +1,7 @@
 #include "actors/core/mail/before_send.hpp"
 
+#include "schema/client/written_texts.hpp"
+
 namespace parley {
 
 namespace {
@@ -49,6 +51,13 @@ struct question_in {
   }
 };
 
+/// A hook for texts also applies to a custom message that shows a text, such as its summary.
+bool hook_applies_to(const webhook& hook, const wire::content& x) {
+  auto has_text = false;
+  wire::for_each_text(x, [&has_text](wire::text_field, std::string_view) { has_text = true; });
+  return hook.covers(x) || (has_text && hook.covers(wire::content{}));
+}
+
 } // namespace
 
 std::optional<question> question_for(const webhook& hook, const origin& from, conversation_id in,
@@ -56,7 +65,7 @@ std::optional<question> question_for(const webhook& hook, const origin& from, co
   if (from.is_service() || !hook.covers(in) || !hook.covers_tenant(from.tenant))
     return std::nullopt;
   auto asked = x.visit(question_in{});
-  return asked && hook.covers(asked->what) ? asked : std::nullopt;
+  return asked && hook_applies_to(hook, asked->what) ? asked : std::nullopt;
 }
 
 ec verdict_on(const webhooks& all, const origin& from, conversation_id in,

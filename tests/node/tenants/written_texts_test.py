@@ -4,6 +4,7 @@ import unittest
 from typing import Any
 
 from tenant_backend import OneNode
+from webhook_receiver import wait_for
 
 
 class Texts(OneNode):
@@ -38,6 +39,15 @@ class Texts(OneNode):
         self.set_words(self.north, "refuse", "rude")
         for message in self.messages():
             self.refused("refused", self.eve.token, self.route, message)
+
+    def test_a_hook_for_texts_is_asked_about_each_text(self) -> None:
+        hook = self.hook("--before-send", "--fail", "closed", "--kind", "text")
+        hook.answer = lambda x: (200, {"allow": "rude " not in str(x)})
+        wait_for(lambda: self.ask(self.eve.token, self.route, {"text": "rude "}).status == 403)
+        for message in self.messages():
+            self.refused("refused", self.eve.token, self.route, message)
+        hook.answer = lambda _: (200, {"allow": False})
+        self.does(self.eve.token, self.route, {"kind": "order", "body": "7b7d"})
 
 
 if __name__ == "__main__":
