@@ -45,8 +45,9 @@ inline constexpr size_t rights_name_bytes = 32;
 /// Devices learn so much later that types or profiles have changed, so that all nodes know them.
 inline constexpr auto rights_told_after = 1500ms;
 
-/// The members that one roster names. About so many fit into the body of a request.
+/// The members that one roster names. Its HTTP body has space for a UUID and a role for each.
 inline constexpr size_t roster_members = 2'000;
+inline constexpr size_t roster_body_bytes = 256 << 10;
 
 /// The cases of one page, each with its first report.
 inline constexpr size_t cases_per_page = 50;

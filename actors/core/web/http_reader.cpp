@@ -60,10 +60,6 @@ void http_reader::refuse(unsigned status, std::string text) {
   left_ = 0;
 }
 
-void http_reader::refuse_large_body() {
-  refuse(413, "a body has up to " + std::to_string(limits::web_body_bytes) + " bytes");
-}
-
 const http_request* http_reader::header() {
   return refusal_.status != 0 || (!request_ && !read_header()) ? nullptr : &*request_;
 }
@@ -101,12 +97,13 @@ std::optional<body_part> http_reader::next_arrived(size_t most) {
   return body_part{std::exchange(from, {})};
 }
 
-std::optional<http_request> http_reader::next() {
+std::optional<http_request> http_reader::next(size_t max_body_bytes) {
   if (header() == nullptr)
     return std::nullopt;
-  auto body = next_part(limits::web_body_bytes);
-  if (body ? !body->last : left_ > limits::web_body_bytes - joined_.size())
-    refuse_large_body();
+  auto body = next_part(max_body_bytes);
+  max_body_bytes_ = body ? limits::web_body_bytes : max_body_bytes;
+  if (body ? !body->last : left_ > max_body_bytes - joined_.size())
+    refuse(413, "a body has up to " + std::to_string(max_body_bytes) + " bytes");
   if (!body || refusal_.status != 0)
     return std::nullopt;
   request_->body = std::move(body->bytes);

@@ -2,6 +2,7 @@
 
 #include "actors/core/web/http_request.hpp"
 
+#include "schema/limits/http.hpp"
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -27,8 +28,8 @@ struct body_part {
 /// another way would give one user what is meant for the next. Bodies are cut here, for it asserts
 /// on trailers of chunks that are broken.
 ///
-/// Holds a header of limits::http_request_bytes and a body of limits::web_body_bytes, and nothing
-/// between requests.
+/// Holds a header of limits::http_request_bytes and a body of the size that next() allows, and
+/// nothing between requests.
 class http_reader {
 public:
   void feed(std::string_view bytes) {
@@ -39,7 +40,7 @@ public:
   const http_request* header();
 
   /// The next request, once it is whole; nothing after a refusal.
-  std::optional<http_request> next();
+  std::optional<http_request> next(size_t max_body_bytes = limits::web_body_bytes);
 
   /// The length of the body of the request whose header is there; nothing if it comes in chunks.
   std::optional<uint64_t> length() const noexcept {
@@ -64,6 +65,11 @@ public:
     return arrived_.size();
   }
 
+  /// Returns true if the buffer has space for more of the request that is being read.
+  bool has_space() const noexcept {
+    return buffered() < limits::http_request_bytes + max_body_bytes_;
+  }
+
   const http_refusal& refusal() const noexcept {
     return refusal_;
   }
@@ -84,13 +90,13 @@ private:
   bool read_chunks(size_t most);
   bool read_chunk_line(std::string_view& rest);
   void refuse(unsigned status, std::string text);
-  void refuse_large_body();
 
   std::string arrived_;
   std::optional<http_request> request_; ///< Whose body is awaited.
   std::string joined_;                  ///< The bytes of its chunks that were read and not taken.
   uint64_t left_ = 0;                   ///< Bytes to come of that body, or of its current chunk.
   size_t blank_bytes_ = 0;              ///< Of empty lines since the last request.
+  size_t max_body_bytes_ = limits::web_body_bytes;
   bool chunked_ = false;
   chunk_line next_line_ = chunk_line::size;
   http_refusal refusal_;

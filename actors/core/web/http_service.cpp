@@ -22,7 +22,7 @@ http_service::http_service(const web_rules& rules, std::string peer, std::string
 }
 
 bool http_service::may_read() const noexcept {
-  return requests_.buffered() < limits::http_request_bytes + limits::web_body_bytes;
+  return requests_.has_space();
 }
 
 bool http_service::is_late(time now, time heard_at) const {
@@ -79,7 +79,8 @@ http_service::progress http_service::begin(std::vector<char>& out) {
     out.insert(out.end(), go.begin(), go.end());
   }
   auto length = requests_.length();
-  auto request = in_parts ? std::optional{requests_.begin_parts()} : requests_.next();
+  auto request =
+    in_parts ? std::optional{requests_.begin_parts()} : requests_.next(to.way->max_body_bytes);
   if (!request)
     return wait_or_refuse(out);
   continued_ = false;

@@ -2,6 +2,8 @@
 """Room types, profiles of rights and rosters, as backends set them and users meet them."""
 import re
 import unittest
+import uuid
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
@@ -255,6 +257,22 @@ class Rosters(Classes):
             self.assertEqual(self.members(self.north, room).keys(), {names[x] for x in chosen})
             self.assertIn(room, self.listed(self.device_of(self.north, f"id:{chosen[-1]}").token))
         self.assertLess(len(self.history(self.north, room)), 50)
+
+
+class LargeRosters(Classes):
+    def test_a_roster_takes_2000_members_with_uuids_and_roles(self) -> None:
+        role = "r" * 32
+        members = [{"user": f"id:{uuid.uuid4()}", "app_role": role} for _ in range(2000)]
+        with ThreadPoolExecutor(16) as pool:
+            list(pool.map(lambda x: self.does(self.north, f"PUT users/{x['user']}", {}), members))
+        kind = self.room_type(False, **{role: ["write"]})
+        room = self.roster("key:all", *members, type=kind)["room"]
+        self.assertEqual(self.does(self.north, f"GET rooms/{room}/members")["total"], 2000)
+
+    def test_only_a_roster_has_a_larger_body(self) -> None:
+        for path, limit in (("rooms/key:a/roster", 256 << 10), ("rooms/key:a", 64 << 10)):
+            said = self.ask(self.north, f"PUT {path}", Content_Length=str(limit + 1))
+            self.assertEqual(said.status, 413)
 
 
 if __name__ == "__main__":

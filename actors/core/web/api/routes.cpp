@@ -9,6 +9,7 @@
 #include "actors/core/web/api/list_calls.hpp"
 #include "actors/core/web/api/policy_calls.hpp"
 #include "actors/core/web/api/route_handlers.hpp"
+#include "schema/limits/policy.hpp"
 
 namespace parley::core {
 
@@ -1021,7 +1022,8 @@ constexpr route table[]{
    .handle = put_roster,
    .status = 201,
    .may_exist = true,
-   .example = R"({"title": "Class 7b", "members": [{"user": "bob", "role": "admin"}]})"},
+   .example = R"({"title": "Class 7b", "members": [{"user": "bob", "role": "admin"}]})",
+   .max_body_bytes = limits::roster_body_bytes},
   {.method = "POST",
    .path = "/v1/rooms/{room}/outsiders",
    .name = "addOutsiders",

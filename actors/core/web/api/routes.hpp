@@ -1,5 +1,7 @@
 #pragma once
 
+#include "schema/limits/http.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <span>
@@ -41,8 +43,9 @@ struct route {
   unsigned status = 200;
   bool may_exist = false; ///< If so, the status is 200.
   caller who = caller::user;
-  std::string_view also = {};    ///< Further fields of the request, in JSON.
-  std::string_view example = {}; ///< A body, which a test sends to a node.
+  std::string_view also = {};                     ///< Further fields of the request, in JSON.
+  std::string_view example = {};                  ///< A body, which a test sends to a node.
+  size_t max_body_bytes = limits::web_body_bytes; ///< For a body in JSON.
 
   /// Returns whether a repeat of the request gets the first answer.
   bool takes_idempotency_key() const noexcept {
