@@ -24,7 +24,7 @@ inline constexpr int token_days = 90;
 inline constexpr size_t device_label_bytes = 64;
 
 /// Of a JSON Web Token, and by how much the clock of who signed it may differ.
-inline constexpr size_t jwt_bytes = 8 << 10;
+inline constexpr size_t jwt_bytes = 16 << 10;      ///< Entra ID needs 11 KiB for its 200 groups.
 inline constexpr size_t jwt_secret_bytes_min = 32; ///< RFC 7518, 3.2.
 inline constexpr auto jwt_leeway = 60s;
 

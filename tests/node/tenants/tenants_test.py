@@ -284,6 +284,13 @@ class Tokens(Tenants):
             self.assertIn("tenant", self.refused("wrong_credentials", "", "POST sessions",
                                                  self.login(**claims)))
 
+    def test_a_token_with_200_groups_logs_in(self) -> None:
+        login = self.login(school="a", groups=["0" * 36] * 200, other_claims="x" * 2000)
+        self.does(login["jwt"], "POST sessions", login)  # A proxy may repeat it in the header.
+        with Stream(self.node) as stream:
+            self.assertIn("session", stream.ask("login", **login))
+        self.refused("too_large", "", "POST sessions", self.login(school="a", more="x" * 16384))
+
     def test_a_token_creates_no_user_in_a_suspended_tenant(self) -> None:
         school = self.key.at(unique("school"))
         self.does(self.key, f"PUT tenants/{school.tenant}", {"suspended": True})
