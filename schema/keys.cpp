@@ -349,6 +349,10 @@ key tenant(user_id owner) {
   return start(owner, 'M');
 }
 
+key tenant_tombstone(user_id owner) {
+  return start(owner, 'C').byte(UINT8_MAX);
+}
+
 key words_version(user_id owner) {
   return start(owner, 'C').byte(0);
 }

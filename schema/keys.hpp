@@ -68,7 +68,7 @@
 //                | 'S' user                              IdSecret (of nobody, in shard 0)
 //                | 'D' directory word (user | conversation)  Counter (the name or title has the word: 1)
 //                | 'M' tenant                            Tenant
-//                | 'C' (tenant | type) slot              Counter (slot 0: the version), Words
+//                | 'C' (tenant | type) slot              Counter (slot 0: the version; 255: the tenant was deleted: 1), Words
 //                | 'I' tenant entry (user | conversation) [seq]  Counter (it is the tenant's: 1)
 //                | 'W' conversation                      Places (of webhooks)
 //                | 'V' user webhook time                 Event (that the webhook has not had)
@@ -247,6 +247,7 @@ key webhook_places(conversation_id conversation);
 key person_event(user_id user, webhook_id webhook, time_us time);
 key dead_letter(event_source source, webhook_id webhook, uint64_t number);
 key tenant(user_id owner);
+key tenant_tombstone(user_id owner);
 key words_version(user_id owner);
 key words(user_id owner, uint8_t action);
 

@@ -132,7 +132,10 @@ void schools::plan_deletion() {
 
 std::string schools::traces_in(const store& disk) const {
   std::string why;
+  auto tombstone = keys::tenant_tombstone(tenant_owner(gone_.name)); // It stays on purpose.
   (void)disk.scan({key{}.byte(0), key{}.byte(shard_count)}, [&](auto at, auto value) {
+    if (at == tombstone.bytes())
+      return true;
     auto is_in_key = [at](const std::string& id) { return at.find(id) != std::string_view::npos; };
     auto is_in_row = [value](const std::string& text) { return has_text(value, text); };
     if (std::ranges::any_of(ids_, is_in_key) || is_in_row(gone_.name)

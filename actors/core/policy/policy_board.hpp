@@ -19,6 +19,7 @@ struct policy {
   uint64_t words_version = 0;
   std::shared_ptr<const word_filter> words{}; ///< Null if all lists are empty.
   std::chrono::microseconds read_at{};
+  bool has_tombstone = false; ///< A tenant of this name was deleted at some time.
 };
 
 /// The policies that the rooms and inboxes of a node have read of late, by the inbox that owns

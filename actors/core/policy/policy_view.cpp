@@ -25,11 +25,13 @@ bool policy_view::renew(std::string_view name, user_id owner, policy_board* boar
   }
   reading_ = true;
   until_ = {};
-  read({query::of_row(keys::tenant(owner)), query::of_row(keys::words_version(owner))},
+  read({query::of_row(keys::tenant(owner)), query::of_row(keys::words_version(owner)),
+        query::of_row(keys::tenant_tombstone(owner))},
        [this, owner, board, &now, read](const std::vector<std::vector<row>>* found) {
          if (found == nullptr)
            return give_up(now);
          policy next;
+         next.has_tombstone = !(*found)[2].empty();
          for (auto& x : (*found)[0])
            if (auto tenant = record::decode<record::tenant>(x.value.bytes()))
              next.state = tenant->state;

@@ -52,6 +52,11 @@ public:
     return known_ ? known_->state : std::nullopt;
   }
 
+  /// Returns true if the tenant was deleted, and no backend or operator has created it again.
+  bool is_deleted() const noexcept {
+    return known_ && known_->has_tombstone && !known_->state;
+  }
+
   /// Returns why the tenant's users and bound keys are kept out now.
   complaint why_closed() const;
 

@@ -92,7 +92,7 @@ OF_SHARDS = {
     "S user": Kind(OWN, BLANK),
     "D directory word (user | conversation)": Kind(KEPT, GONE),
     "M tenant": Kind(KEPT, GONE),  # A suspension does not move.
-    "C (tenant | type) slot": Kind(KEPT, GONE),
+    "C (tenant | type) slot": Kind(KEPT, BLANK),  # A tombstone stays, and does not move.
     "I tenant entry (user | conversation) [seq]": Kind(KEPT, GONE, COMPARES),
     "W conversation": Kind(OWN, BLANK),
     "V user webhook time": Kind(OWN, GONE),

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A deleted tenant leaves no row, no word and no file, and takes nothing else with it."""
+"""A deleted tenant leaves only a tombstone without its name, and takes nothing else with it."""
 import contextlib
 import json
 import os
@@ -12,6 +12,10 @@ from app_backend import add_key
 from http_node import BIN, Node
 from tenant_backend import ALL_SCOPES, Key, Tenants
 from webhook_receiver import wait_for
+
+
+def with_tombstone(rows: dict[str, int]) -> dict[str, int]:
+    return {**rows, "C": rows.get("C", 0) + 1}
 
 
 class Deletion(Tenants):
@@ -83,7 +87,7 @@ class Deletion(Tenants):
         self.node.options += ("--file-grace", "1")
         self.rows()
         wait_for(lambda: not [x for x in self.files_with(school.word) if x.startswith("files")])
-        self.assertEqual(self.rows_at_rest(), rows)
+        self.assertEqual(self.rows_at_rest(), with_tombstone(rows))
         self.assert_state(other, state)
         self.assertTrue(self.files_with(school.word))
         self.node.ctl("--timeout", "60", "erase", "user", self.user().name, "--yes")  # It compacts.
@@ -115,7 +119,7 @@ class Deletion(Tenants):
         self.wait_until_deleted(self.doomed.tenant)
         self.assertEqual(hook.next_of_type("tenant.deleted")["tenant"], self.doomed.tenant)
         self.assertEqual(self.listed(sam.token).keys(), {own_room})
-        self.assertEqual(self.rows_at_rest(), rows)
+        self.assertEqual(self.rows_at_rest(), with_tombstone(rows))
 
         self.does(self.doomed, f"PUT users/{school.ada.id}", {}, 201)
         self.refused("wrong_credentials", school.ada.token, "GET me")

@@ -291,6 +291,21 @@ class Tokens(Tenants):
             self.assertIn("session", stream.ask("login", **login))
         self.refused("too_large", "", "POST sessions", self.login(school="a", more="x" * 16384))
 
+    def test_only_a_backend_creates_a_deleted_tenant_again(self) -> None:
+        ways = {"a": "PUT tenants/a", "b": "PUT users/id:1"}
+        for school in ways:
+            self.does("", "POST sessions", self.login(school=school))
+            wait_for(lambda x=school: self.ask(self.key, f"DELETE tenants/{x}").status == 202)
+        self.wait_until_deleted(*ways)
+        self.node.kill()
+        self.node.start()
+        for school, route in ways.items():
+            login = self.login(school=school)
+            self.refused("locked", "", "POST sessions", login)
+            self.assertEqual(self.ask(self.key, f"GET tenants/{school}").status, 404)
+            self.does(self.key.at(school), route, {})
+            wait_for(lambda x=login: self.ask("", "POST sessions", x).status < 300)
+
     def test_a_token_creates_no_user_in_a_suspended_tenant(self) -> None:
         school = self.key.at(unique("school"))
         self.does(self.key, f"PUT tenants/{school.tenant}", {"suspended": True})

@@ -198,6 +198,10 @@ void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
     if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
       return io_.refuse(x, wrong);
     if (!state_.account) {
+      if (state_.tenant_policy.is_deleted())
+        return io_.refuse(
+          x, {ec::locked,
+              "the tenant was deleted; only a backend or an operator can create it again"});
       state_.account = record::account{name, record::role::person, {}, {}, state_.now.wall};
       enter_tenant(state_, io_, x.from->tenant);
       io_.tell_webhooks(event_type::user_registered, {{"by", "jwt"}});

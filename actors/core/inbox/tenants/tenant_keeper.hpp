@@ -19,7 +19,7 @@ namespace parley::core {
 ///
 /// Each stage walks the tenant's index, and orders a page at a time through the outbox. The row
 /// says how far it has come. Another outbox row wakes the inbox until the job is done, also after a
-/// crash.
+/// crash. A deleted tenant leaves a tombstone, so that no login creates it again.
 class tenant_keeper {
 public:
   tenant_keeper(inbox_state& state, inbox_io& io) : state_(state), io_(io) {

@@ -131,6 +131,7 @@ void tenant_keeper::finish_if_empty() {
     for (uint8_t action = 0; action < wire::word_actions; ++action)
       change.erase(keys::words(state_.id, action));
     change.erase(keys::words_version(state_.id));
+    change.put(keys::tenant_tombstone(state_.id), record::encode(record::counter{1}));
     io_.tell_webhooks(event_type::tenant_deleted, {}, {}, own_->row->name);
     own_->row.reset();
     write(std::move(change), [this] { expire_copies(); });
