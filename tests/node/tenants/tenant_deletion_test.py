@@ -28,7 +28,7 @@ class Deletion(Tenants):
         self.doomed = self.tenant()
         self.path = f"tenants/{self.doomed.tenant}"
 
-    def rows(self) -> dict[str, int]:
+    def rows(self, without: str = "V") -> dict[str, int]:
         """Restarts the node, to check its store and to count the rows of each kind."""
         def store(command: str) -> Any:
             return json.loads(subprocess.run(
@@ -39,7 +39,7 @@ class Deletion(Tenants):
         self.node.start()
         self.assertFalse(checked["wrong"], checked)
         # The row of a delivered event, of the kind `V`, may outlast a kill.
-        return {kind: x["rows"] for kind, x in counted["kinds"].items() if kind != "V"}
+        return {kind: x["rows"] for kind, x in counted["kinds"].items() if kind != without}
 
     def rows_at_rest(self) -> dict[str, int]:
         """Outbox rows (`o`) and timers (`T`, `Y`) are work that is still to be done."""
@@ -130,6 +130,23 @@ class Deletion(Tenants):
         self.assertEqual(self.listed(ada.token).keys(), {school.open})
         self.refused("unknown_conversation", sam.token, f"GET conversations/{school.open}/messages")
         self.assertEqual(self.does(self.key, f"GET {self.path}")["state"], "active")
+
+    def test_a_new_tenant_inherits_no_events_about_people(self) -> None:
+        feed = self.feed({"tenant": self.doomed.tenant, "events": ["user.blocked"]})
+
+        def block() -> str:
+            ada, bob = self.user_in(self.doomed), self.user_in(self.doomed)
+            self.does(ada.token, f"POST contacts/@{bob.name}/block")
+            return ada.name
+        for _ in range(50):
+            block()
+        self.does(self.key, f"DELETE {self.path}")
+        self.wait_until_deleted(self.doomed.tenant)
+        self.rows_at_rest()
+        self.assertNotIn("V", self.rows(without=""))
+        name = block()
+        self.assertEqual([x["data"]["user"] for batch in self.pull(feed) for x in batch["events"]],
+                         [name])
 
 
 if __name__ == "__main__":

@@ -29,8 +29,14 @@ bool tells_of_end(event_type x) {
 } // namespace
 
 void erased_words::keep(const wipe_order& x, time until) {
-  if (x.what->forget)
-    users_[x.what->users.front()] = until;
+  if (x.what->forget) {
+    auto user = x.what->users.front();
+    users_[user] = until;
+    if (x.what->until != 0 && x.what->until != wire::for_ever)
+      deleted_at_[user] = x.what->until;
+    else
+      deleted_at_.erase(user);
+  }
   if (x.what->titles)
     titles_[x.confirms.conversation] = until;
   if (x.what->titles && x.what->all_words)
@@ -40,6 +46,7 @@ void erased_words::keep(const wipe_order& x, time until) {
 void erased_words::forget_expired(time now) {
   auto has_expired = [now](const auto& x) { return x.second <= now; };
   std::erase_if(users_, has_expired);
+  std::erase_if(deleted_at_, [this](const auto& x) { return !users_.contains(x.first); });
   std::erase_if(titles_, has_expired);
   std::erase_if(senders_, has_expired);
 }
@@ -67,7 +74,11 @@ std::optional<frame> erased_words::of_event(const row& x) const {
   auto event = decode_stored_event(x.value.bytes());
   if (!event || event->what.empty())
     return std::nullopt;
-  auto is_own = users_.contains(same_bits<user_id>(keys::event_of(x.key.bytes()).source));
+  auto source = same_bits<user_id>(keys::event_of(x.key.bytes()).source);
+  auto deleted = deleted_at_.find(source);
+  if (deleted != deleted_at_.end() && event->time <= deleted->second)
+    return frame{};
+  auto is_own = deleted == deleted_at_.end() && users_.contains(source);
   auto in = parse_hex<conversation_id>(text_in(*event, "conversation")).value_or(conversation_id{});
   auto is_erased = [&](std::string_view name, const std::string& text) {
     if (name == "user")

@@ -27,12 +27,17 @@ public:
 
   // What is to become of the row: nothing if it stays, no bytes if it goes.
   std::optional<frame> of_notice(const row& x) const;
+
+  /// An order that forgets a user only up to some time comes from the deletion of a tenant. The
+  /// user's events until then are deleted: rewriting them would bring back rows that the user's
+  /// inbox is deleting meanwhile. Later events belong to a new user with the same id.
   std::optional<frame> of_event(const row& x) const;
 
 private:
   bool has_name(std::string_view x) const;
 
   std::map<user_id, time> users_;
+  std::map<user_id, time_us> deleted_at_; ///< Those of `users_` whose tenant was deleted.
   std::map<conversation_id, time> titles_;
   std::map<conversation_id, time> senders_; ///< Deleted rooms, which know no senders any more.
 };

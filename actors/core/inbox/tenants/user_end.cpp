@@ -16,6 +16,7 @@ void user_end::begin(const tenant_news& order) {
   record::outbox copies;
   copies.wipe = all_words_of(state_.id, 0);
   copies.wipe.forget = true;
+  copies.wipe.until = state_.now.wall; // See erased_words::of_event.
   copies.holders = {nobody_in(shard_of(state_.id))};
   auto change = state_.account_row();
   auto tell = put_outbox(state_, {std::move(copies)}, change);
