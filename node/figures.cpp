@@ -196,11 +196,12 @@ void gather_webhooks(const webhook_figures& x, gathering& out) {
         x.requests);
   by_outcome("parley_before_send_total",
              "Questions to the before-send hook, by outcome: allowed, refused, "
-             "failed_open or failed_closed.",
+             "failed_open, failed_closed, or failed_unsent if the node could not send one in time.",
              {{"allowed", x.allowed},
               {"refused", x.not_allowed},
               {"failed_open", x.failed_open},
-              {"failed_closed", x.failed_closed}});
+              {"failed_closed", x.failed_closed},
+              {"failed_unsent", x.failed_unsent}});
   timed("parley_before_send_duration_seconds", "How long senders wait for the before-send hook.",
         x.questions);
 }

@@ -105,6 +105,10 @@ inline constexpr size_t before_send_questions = 64;
 inline constexpr size_t before_send_waiting = 16;
 inline constexpr auto before_send_pause = 50ms;
 
+/// A question that the node has not sent after this time gets `retry`. That is longer than the
+/// hook's longest timeout, and both together are shorter than a session waits for an answer.
+inline constexpr auto before_send_queued_for = 8s;
+
 /// All that waits with the questions of one user: the credit of four connections.
 inline constexpr size_t before_send_line_requests = 4 * credit_sends;
 inline constexpr size_t before_send_line_bytes = 4 * credit_bytes;

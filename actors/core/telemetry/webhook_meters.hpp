@@ -24,6 +24,7 @@ struct webhook_figures {
   uint64_t not_allowed = 0;
   uint64_t failed_open = 0;
   uint64_t failed_closed = 0;
+  uint64_t failed_unsent = 0;
   durations questions{};
 };
 

@@ -3,6 +3,7 @@
 #include "actors/core/mail/before_send.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/webhooks.hpp"
+#include <algorithm>
 
 namespace parley::core {
 
@@ -62,11 +63,12 @@ void screening::step(const rows& event, moment now, webhook_actions& out) {
   now_ = now;
   out_ = &out;
   auto found = open_.find(event.token);
-  if (found == open_.end() || !std::exchange(found->second.reads, false))
+  if (found == open_.end() || found->second.at != stage::reading)
     return;
+  found->second.at = stage::queued;
   --under_way_;
   if (event.code != ec::none || found->second.until <= now.steady) {
-    decide(event.token, {.trouble = "the people and the room of a question were not read in time"});
+    give_up(event.token);
   } else {
     auto context = named_rows::of(event);
     ask(event.token, &context);
@@ -78,19 +80,21 @@ void screening::step(tick, moment now, webhook_actions& out) {
   now_ = now;
   out_ = &out;
   while (next_deadline() <= now.steady)
-    decide(open_.begin()->first, {.trouble = "no answer in time"});
+    give_up(deadlines_.begin()->second);
   ask_next();
 }
 
 void screening::start_over() {
   for (auto& [number, open] : open_)
-    under_way_ -= open.reads ? 1 : 0;
+    under_way_ -= open.at == stage::reading ? 1 : 0;
   lines_.clear();
   open_.clear();
+  deadlines_.clear();
+  queued_.clear();
 }
 
 std::chrono::microseconds screening::next_deadline() const {
-  return open_.empty() ? never : open_.begin()->second.until;
+  return deadlines_.empty() ? never : deadlines_.begin()->first;
 }
 
 /// Lets all through that stands before the user's next question.
@@ -98,8 +102,9 @@ void screening::advance(user_id user) {
   for (auto& own = lines_.at(user); !own.items.empty();) {
     auto& first = own.items.front();
     if (first.is_question && hook() != nullptr && !first.from->end.gone()) {
-      auto until = now_.steady + std::chrono::milliseconds{hook()->timeout_ms};
-      open_[++numbered_] = {user, now_.steady, until};
+      open_[++numbered_] = {user, now_.steady};
+      set_deadline(numbered_, limits::before_send_queued_for);
+      queued_.emplace(first.from->tenant, numbered_);
       return;
     }
     pass_on(own.pop(), verdict::none);
@@ -107,12 +112,19 @@ void screening::advance(user_id user) {
   lines_.erase(user);
 }
 
+void screening::set_deadline(uint64_t number, std::chrono::microseconds within) {
+  auto& until = open_.at(number).until;
+  deadlines_.erase({until, number});
+  until = now_.steady + within;
+  deadlines_.emplace(until, number);
+}
+
 void screening::ask_next() {
-  for (auto next = open_.upper_bound(asked_);
-       next != open_.end() && under_way_ < limits::before_send_questions;
-       next = open_.upper_bound(asked_)) {
-    asked_ = next->first;
-    ask(asked_, nullptr);
+  while (!queued_.empty() && under_way_ < limits::before_send_questions) {
+    auto next = queued_.upper_bound({last_tenant_, UINT64_MAX});
+    auto turn = queued_.extract(next != queued_.end() ? next : queued_.begin());
+    last_tenant_ = std::move(turn.value().first);
+    ask(turn.value().second, nullptr);
   }
 }
 
@@ -124,19 +136,23 @@ void screening::ask(uint64_t number, const event_context* context) {
   if (!asked) // The hook was changed meanwhile.
     return close(number, {});
   ++under_way_;
+  std::chrono::microseconds timeout = std::chrono::milliseconds{hook()->timeout_ms};
   auto names = names_in(*asked, *x.from, x.what.body);
   named_ids named;
   if (context == nullptr)
     add_wanted(*hook(), names, x.to, named);
   if (auto queries = named.queries(); !queries.empty()) {
-    open.reads = true;
+    open.at = stage::reading;
+    set_deadline(number, std::min(timeout, open.until - now_.steady));
     return out_->loads.push_back({map_group, number, std::move(queries)});
   }
   auto extras =
     context != nullptr ? extras_for(*hook(), *context, names, x.to) : nlohmann::json::object();
   auto& post = out_->posts.emplace_back(make_post(
     number, *hook(), text_of(*asked, *x.from, x.to, x.what.body, extras, now_.wall), now_.wall));
-  post.within = open.until - now_.steady;
+  post.within = timeout;
+  open.at = stage::sent;
+  set_deadline(number, timeout);
 }
 
 /// Without a verdict the room answers `retry`, unless it has the message already.
@@ -160,11 +176,21 @@ void screening::decide(uint64_t number, const http_result& answer) {
   close(number, std::move(said));
 }
 
+void screening::give_up(uint64_t number) {
+  if (open_.at(number).at == stage::sent)
+    return decide(number, {.trouble = "no answer in time"});
+  meters_.add(&webhook_figures::failed_unsent);
+  close(number, {});
+}
+
 void screening::close(uint64_t number, hook_answer said) {
   auto open = open_.extract(number).mapped();
   auto user = open.user;
-  under_way_ -= open.reads ? 1 : 0;
-  pass_on(lines_.at(user).pop(), said.what, std::move(said.text));
+  under_way_ -= open.at == stage::reading ? 1 : 0;
+  auto first = lines_.at(user).pop();
+  deadlines_.erase({open.until, number});
+  queued_.erase({first.from->tenant, number});
+  pass_on(std::move(first), said.what, std::move(said.text));
   advance(user);
 }
 

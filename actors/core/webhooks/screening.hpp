@@ -5,6 +5,7 @@
 
 #include <deque>
 #include <map>
+#include <set>
 #include <unordered_map>
 
 namespace parley::core {
@@ -14,9 +15,9 @@ namespace parley::core {
 /// (core/mail/before_send.hpp).
 ///
 /// Each user has a line, in which all of their requests keep their order. One question of a user is
-/// asked at a time, and users take turns when the node has too many. The time-out runs from when a
-/// question is the first of its line, so a flood delays nobody's verdict but the flooder's. It
-/// includes reading the people and the room that the hook wants `with` its questions.
+/// asked at a time. When the node has too many, tenants take turns, and so do the users of a
+/// tenant. The hook's timeout starts when a question is sent. A question that is never sent gets no
+/// verdict, even if the hook fails open.
 class screening {
 public:
   explicit screening(webhook_meters& meters) : meters_(meters) {
@@ -63,19 +64,27 @@ private:
     item pop();
   };
 
+  enum class stage : uint8_t {
+    queued,
+    reading, ///< It waits for rows, and counts among those under way.
+    sent,
+  };
+
   /// The first of a user's line.
   struct open_question {
     user_id user;
     std::chrono::microseconds since;
-    std::chrono::microseconds until;
-    bool reads = false; ///< It waits for rows, and counts among those under way.
+    std::chrono::microseconds until{};
+    stage at = stage::queued;
   };
 
   const webhook* hook() const noexcept;
   void advance(user_id user);
+  void set_deadline(uint64_t number, std::chrono::microseconds within);
   void ask_next();
   void ask(uint64_t number, const event_context* context);
   void decide(uint64_t number, const http_result& answer);
+  void give_up(uint64_t number);
   void close(uint64_t number, hook_answer said);
   void pass_on(item&& x, verdict what, std::string text = {});
 
@@ -84,9 +93,11 @@ private:
   moment now_;
   webhook_actions* out_ = nullptr;
   std::unordered_map<user_id, line> lines_;
-  std::map<uint64_t, open_question> open_; ///< Oldest first.
+  std::map<uint64_t, open_question> open_;
+  std::set<std::pair<std::chrono::microseconds, uint64_t>> deadlines_;
+  std::set<std::pair<std::string, uint64_t>> queued_; ///< By tenant, oldest first.
+  std::string last_tenant_;                           ///< It had the last turn.
   uint64_t numbered_ = 0;
-  uint64_t asked_ = 0;   ///< All up to this one, or they are over.
   size_t under_way_ = 0; ///< Also those that were given up.
   bool fails_ = false;
 };

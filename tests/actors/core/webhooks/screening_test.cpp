@@ -22,6 +22,7 @@ struct gate {
   moment now{1'000'000, 1h};
   uint64_t numbers = 0;
   uint64_t versions = 0;
+  std::string tenant;
 
   gate() {
     set({.fails_open = true});
@@ -35,7 +36,7 @@ struct gate {
 
   origin_ptr say(const std::string& who,
                  wire::client_body what = wire::send{room, {}, 1, 0, {{}, "hi"}}) {
-    auto from = std::make_shared<const origin>(on_behalf_of(who));
+    auto from = std::make_shared<const origin>(on_behalf_of(who, tenant));
     auto bytes = wire::encode(wire::client_frame{++numbers, what});
     core.step(room, {from, {{numbers, std::move(what), bytes}}}, now, out);
     return from;
@@ -132,7 +133,44 @@ BOOST_FIXTURE_TEST_CASE(users_take_turns_when_the_node_has_too_many_questions, g
   pass(300ms);
   answer(0);
   BOOST_TEST(out.posts.back().body.find(R"("sender":"user64")") != std::string::npos);
-  BOOST_TEST((out.posts.back().within == 700ms));
+  BOOST_TEST((out.posts.back().within == 1s));
+}
+
+BOOST_FIXTURE_TEST_CASE(tenants_take_turns_when_the_node_has_too_many_questions, gate) {
+  tenant = "north";
+  for (size_t i = 0; i < 3 * limits::before_send_questions; ++i)
+    say("user" + std::to_string(i));
+  tenant = "south";
+  say("zoe");
+  say("yan");
+  for (size_t i = 0; auto sender : {"zoe", "user64", "yan", "user65", "user66"}) {
+    answer(i++);
+    BOOST_TEST(out.posts.back().body.find(sender) != std::string::npos, sender);
+  }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_question_that_was_never_sent_does_not_fail_open, gate) {
+  for (size_t i = 0; i <= limits::before_send_questions; ++i)
+    say("user" + std::to_string(i));
+  pass(1s);
+  BOOST_TEST(passed().ends_with("64+"));
+  pass(limits::before_send_queued_for);
+  BOOST_TEST(passed().ends_with("64+65 "));
+  BOOST_TEST(meters.read().failed_unsent == 1u);
+  answer(0);
+  BOOST_TEST(out.posts.size() == limits::before_send_questions);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_question_whose_rows_were_not_read_does_not_fail_open, gate) {
+  webhook hook{.fails_open = true};
+  hook.with = {"people"};
+  set(hook);
+  say("ada");
+  say("bob");
+  core.step(rows{out.loads.at(0).token, ec::retry, {}}, now, out);
+  pass(1s);
+  BOOST_TEST(passed() == "1 2 ");
+  BOOST_TEST(out.news.empty());
 }
 
 BOOST_FIXTURE_TEST_CASE(without_an_answer_in_time_it_fails_open_or_closed, gate) {
