@@ -310,6 +310,12 @@ struct FileOf $byHand {
   room @3 :Id;
   home @4 :UInt8;
   # The shard whose nodes have it.
+  tenant @5 :UInt64;
+  # The tag of the request's tenant; 0: none.
+  statesTenant @6 :Bool;
+  # False in a checkFile of an older node.
+  bound @7 :Bool;
+  # The request came with an API key that is bound to that tenant.
 }
 
 struct Head {

@@ -22,6 +22,11 @@ inline user_id tenant_owner(std::string_view tenant) {
   return user_of("tenant/" + std::string{tenant});
 }
 
+/// Returns the number that stands for a tenant in the rows of files, or 0 for none. DO NOT CHANGE.
+inline uint64_t tenant_tag(std::string_view tenant) {
+  return tenant.empty() ? 0 : tenant_owner(tenant).low | 1;
+}
+
 /// Returns the inbox that owns the word lists of a room type. DO NOT CHANGE.
 inline user_id type_owner(std::string_view type) {
   return user_of("type/" + std::string{type});

@@ -6,6 +6,7 @@
 #include "schema/limits/engine.hpp"
 #include "schema/limits/files.hpp"
 
+#include "schema/tenants.hpp"
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -146,6 +147,8 @@ void owned_files::on(const file_held& x) {
 /// comes after a yes finds it.
 void owned_files::on(const check_file& x) {
   state_.use();
+  if (is_foreign(x))
+    return io_.commit({}, [this, x] { answer(x, false); });
   if (state_.list.find(x.asker) == state_.list.end()) {
     effect note;
     note_unlisted(state_, x.asker, note);
@@ -160,10 +163,18 @@ void owned_files::on(const check_file& x) {
       kept->since = state_.now.trusted();
       change.put(keys::kept_file(state_.id, x.file.id()), record::encode(*kept));
     }
-    return {std::move(change), [this, x, known] {
-              state_.out->rooms.push_back({x.asker, file_checked{state_.id, x.file, known}});
-            }};
+    return {std::move(change), [this, x, known] { answer(x, known); }};
   });
+}
+
+/// An account of no tenant may write in several tenants, so a bound key cannot name its files.
+bool owned_files::is_foreign(const check_file& x) const {
+  auto own = tenant_tag(state_.tenant());
+  return x.tenant.value_or(own) != own && (own != 0 || x.bound);
+}
+
+void owned_files::answer(const check_file& x, bool kept) {
+  state_.out->rooms.push_back({x.asker, file_checked{state_.id, x.file, kept}});
 }
 
 void owned_files::on(const naming_change& x) {

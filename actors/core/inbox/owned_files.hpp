@@ -58,6 +58,8 @@ private:
   void erase(const record::kept_file& x, const rows& found, effect& change) const;
   complaint refusal_of(const file_ref& file, const rows& found) const;
   void answer(const asker& to, const file_ref& file);
+  bool is_foreign(const check_file& x) const;
+  void answer(const check_file& x, bool kept);
   void refuse(const asker& to, const complaint& why);
   effect renamed(const naming_change& x, const rows& found) const;
   bool is_avatar(const file_ref& file) const;

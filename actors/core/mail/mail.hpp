@@ -444,6 +444,8 @@ struct take_file {
 struct check_file {
   conversation_id asker;
   file_ref file;
+  std::optional<uint64_t> tenant{}; ///< The room's tenant_tag(). Older nodes do not send it.
+  bool bound = false; ///< The request came with an API key that is bound to that tenant.
 };
 
 /// Messages of the user name files, or do not any more.

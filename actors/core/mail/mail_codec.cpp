@@ -267,10 +267,14 @@ void put_check_user(ToInbox::Builder out, const check_user& x) {
 /// Each of the three kinds of mail has some of the fields.
 template <class T>
 bool get_fields(FileOf::Reader in, T& x) {
-  if constexpr (std::same_as<T, check_file>)
+  if constexpr (std::same_as<T, check_file>) {
     mapping::get(in.getRoom(), x.asker);
-  else
+    if (in.getStatesTenant())
+      x.tenant = in.getTenant();
+    x.bound = in.getBound();
+  } else {
     x.to = {{in.getSession()}, in.getRequest()};
+  }
   if constexpr (std::same_as<T, take_file>) {
     x.home = {in.getHome()};
     if (x.home.value >= shard_count)
@@ -284,6 +288,9 @@ void put_fields(FileOf::Builder out, const T& x) {
   mapping::put(out.initFile(), x.file);
   if constexpr (std::same_as<T, check_file>) {
     mapping::put(out.initRoom(), x.asker);
+    out.setTenant(x.tenant.value_or(0));
+    out.setStatesTenant(x.tenant.has_value());
+    out.setBound(x.bound);
   } else {
     out.setSession(x.to.session.value);
     out.setRequest(x.to.request);

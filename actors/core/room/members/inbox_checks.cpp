@@ -10,6 +10,7 @@
 #include "schema/limits/requests.hpp"
 #include "schema/limits/safety.hpp"
 
+#include "schema/tenants.hpp"
 #include <algorithm>
 
 namespace parley::core {
@@ -101,7 +102,7 @@ bool inbox_checks::know_blocks_among(const std::vector<std::string_view>& names,
   return all;
 }
 
-bool inbox_checks::know_file(user_id user, const wire::content& x) {
+bool inbox_checks::know_file(user_id user, const wire::content& x, bool bound) {
   if (!x.extra)
     return true;
   auto all = true;
@@ -109,17 +110,14 @@ bool inbox_checks::know_file(user_id user, const wire::content& x) {
     if (files_.contains({user, file}))
       continue;
     all = false;
-    if (asked_files_.insert({user, file}).second) {
+    check_file question{room_.id, file, tenant_tag(room_.tenant), bound};
+    if (asked_files_.try_emplace({user, file}, question).second) {
       asked_files_at_ = room_.now.steady;
       await_answers(0);
-      ask({user, file});
+      room_.out->inboxes.push_back({user, question});
     }
   }
   return all;
-}
-
-void inbox_checks::ask(const named_file& x) const {
-  room_.out->inboxes.push_back({x.first, check_file{room_.id, x.second}});
 }
 
 /// A question is lost when the inbox's shard changes its leader, and a client waits meanwhile. So
@@ -182,9 +180,9 @@ void inbox_checks::ask_again() {
   await_answers(repeats_ + 1);
   if (!asked_files_.empty() && room_.now.steady >= asked_files_at_ + limits::answer_within)
     for (auto& x : std::exchange(asked_files_, {}))
-      files_[x] = ec::retry;
-  for (auto& x : asked_files_)
-    ask(x);
+      files_[x.first] = ec::retry;
+  for (auto& [named, question] : asked_files_)
+    room_.out->inboxes.push_back({named.first, question});
   for (auto& [user, question] : asked_users_)
     room_.out->inboxes.push_back({user, question});
 }

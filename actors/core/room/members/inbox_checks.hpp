@@ -50,7 +50,8 @@ public:
   bool may_name_users(const waiting_request& x, room_log& log) const;
 
   /// Whether the user's inbox has said of each file that `x` names if they have it.
-  bool know_file(user_id user, const wire::content& x);
+  /// With `bound`, only the files of the tenant's own accounts exist.
+  bool know_file(user_id user, const wire::content& x, bool bound = false);
 
   /// False if nobody asked.
   bool take(const user_checked& x);
@@ -81,14 +82,13 @@ private:
   using named_file = std::pair<user_id, file_ref>;
 
   bool know(user_id user, check_user question);
-  void ask(const named_file& x) const;
   void await_answers(unsigned repeats);
 
   room_state& room_;
   std::map<user_id, user_checked> users_;
   std::map<user_id, check_user> asked_users_;
   std::map<named_file, ec> files_; ///< Why they cannot be named.
-  std::set<named_file> asked_files_;
+  std::map<named_file, check_file> asked_files_;
   std::chrono::microseconds asked_files_at_ = never; ///< Nothing was heard since.
   std::chrono::microseconds repeat_at_ = never;
   unsigned repeats_ = 0;

@@ -133,7 +133,8 @@ bool import_requests::ready(const waiting_request& x, const wire::import_batch& 
     known = checks_.know_user(user, user) && known;
   for (auto& message : body.messages)
     if (message.content.extra)
-      known = checks_.know_file(person_of(message.sender).first, message.content) && known;
+      known =
+        checks_.know_file(person_of(message.sender).first, message.content, x.from->bound) && known;
   if (auto first = continuation_in(body))
     known = responses_.know_continued(*first) && known;
   return known && know_gone(body);
