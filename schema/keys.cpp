@@ -272,8 +272,17 @@ key naming(user_id user, conversation_id conversation, seq_t seq) {
   return start(user, 'z').id(conversation).number(seq);
 }
 
-key file_usage(user_id user) {
-  return start(user, 'g');
+key file_usage(user_id user, uint64_t tenant) {
+  auto result = start(user, 'g');
+  return tenant == 0 ? result : result.number(tenant);
+}
+
+key file_claim(user_id user, file_id file, uint64_t tenant) {
+  return start(user, 'g').id(file).number(tenant);
+}
+
+key_range file_claims(user_id user, file_id file) {
+  return with_prefix(start(user, 'g').id(file));
 }
 
 key online_session(user_id user, uint64_t count) {

@@ -58,7 +58,7 @@
 //                | 'B' file                              Counter (the file is banned since then; in every shard)
 //                | 'y' file user                         KeptFile (in the user's shard)
 //                | 'z' user conversation seq             Naming
-//                | 'g' user                              FileUsage
+//                | 'g' user [[file] tag]                 FileUsage (with a tag: in that tenant; with a file: of that file alone)
 //                | 'u' user slot2                        OnlineSession
 //                | 'p' user conversation                 Counter (in the conversation's shard: it has changed for the user: 1)
 //                | 's' conversation                      Counter (messages before it may be gone)
@@ -90,6 +90,7 @@
 //   user, conversation, file, source, owner   = 16 bytes
 //   token                                     = 16 bytes: a hash of a push token
 //   tenant, type                              = 16 bytes: the inbox that owns its rows (tenants.hpp)
+//   tag                                       = 8 bytes: a tenant_tag() (tenants.hpp)
 //   entry                                     = 1 byte: a keys::entry_kind; only a case has a seq
 //   device, seq, version, index, term, time   = 8 bytes
 //   label                                     = 16 bytes: a hash of a tenant, and of a tag or a room type
@@ -225,7 +226,9 @@ key unlisted(user_id user, conversation_id conversation);
 key banned_file(shard_id shard, file_id file);
 key kept_file(user_id user, file_id file);
 key naming(user_id user, conversation_id conversation, seq_t seq);
-key file_usage(user_id user);
+key file_usage(user_id user, uint64_t tenant = 0);
+key file_claim(user_id user, file_id file, uint64_t tenant);
+key_range file_claims(user_id user, file_id file);
 key online_session(user_id user, uint64_t count);
 key reclaimed(conversation_id conversation);
 key change_note(user_id user, conversation_id conversation);

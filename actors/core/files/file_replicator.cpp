@@ -60,8 +60,9 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
 
 // -- uploads ------------------------------------------------------------------------
 
+/// A service has separate uploads in each tenant, as if it were another user of the same shard.
 void file_replicator::on(put_piece&& x) {
-  upload_key key{x.user, x.file};
+  upload_key key{{x.user.high, x.user.low ^ x.from.tenant}, x.file};
   if (!x.unnamed && banned_since(x.file.hash_bytes(), shard_of(x.user))) {
     uploads_.erase(key);
     files_.drop(key);
@@ -97,9 +98,9 @@ void file_replicator::on(put_piece&& x) {
 /// From now on it is an upload like any other that has all of its bytes.
 void file_replicator::name(const upload_key& key, put_piece&& x) {
   uploads_.erase(key);
-  if (auto named = files_.rename(key, {x.user, *x.found}); !named.ok())
+  if (auto named = files_.rename(key, {key.user, *x.found}); !named.ok())
     return out_->answer(x.from, wire::make_error(named.code));
-  uploads_.erase({x.user, *x.found});
+  uploads_.erase({key.user, *x.found});
   on(put_piece{x.from, x.user, *x.found, x.found->size, {}, {}});
 }
 

@@ -21,10 +21,36 @@ std::optional<T> first(const rows& found, size_t query) {
   return rows.empty() ? std::nullopt : record::decode<T>(rows[0].value.bytes());
 }
 
-/// Whether the user has the file, and it is not banned: `found` as rows_of() asks for them.
+/// The results of rows_of().
+enum file_row : uint8_t {
+  kept_row,
+  usage_row,
+  ban_row,
+  first_claim_rows,
+  own_claim_row,
+  base_usage_row
+};
+
+uint64_t tenant_of_claim(const row& x) {
+  return keys::seq_at_end(x.key.bytes());
+}
+
+/// Returns true if the user has the file in any tenant, and it is not banned.
+bool is_kept_anywhere(const file_ref& file, const rows& found) {
+  auto kept = first<record::kept_file>(found, kept_row);
+  return kept && kept->file == file && found.results[ban_row].empty();
+}
+
+/// The same for the tenant whose rows were read.
 bool is_kept(const file_ref& file, const rows& found) {
-  auto kept = first<record::kept_file>(found, 0);
-  return kept && kept->file == file && found.results[2].empty();
+  auto& claims = found.results[first_claim_rows];
+  return is_kept_anywhere(file, found)
+         && (claims.empty() || tenant_of_claim(claims.front()) == 0
+             || !found.results[own_claim_row].empty());
+}
+
+record::file_usage file_usage_in(const rows& found) {
+  return first<record::file_usage>(found, usage_row).value_or(record::file_usage{});
 }
 
 query row_at(const key& x) {
@@ -43,71 +69,77 @@ void owned_files::decide(const waiting_request& x, const wire::put_file& body) {
   auto file = file_ref::of(body.hash, body.size);
   if (!file)
     return io_.refuse(x, ec::malformed);
+  asker from{x.from->session, x.what.number, scope_of(tenant_tag(x.from->tenant))};
   if (body.unnamed && body.size == limits::file_bytes_max) // A stream: what has come must fit.
-    return admit({x.from->session, x.what.number}, {file->hash, body.offset + body.data.size()},
-                 [this, x, file = *file](bool) { put(x, file, false); });
-  if (admitted_.contains(*file))
-    return put(x, *file, false);
-  admit({x.from->session, x.what.number}, *file, [this, x, file = *file](bool kept) {
+    return admit(from, {file->hash, body.offset + body.data.size()},
+                 [this, x, from, file = *file](bool) { put(x, from, file, false); });
+  if (admitted_.contains({from.tenant, *file}))
+    return put(x, from, *file, false);
+  admit(from, *file, [this, x, from, file = *file](bool kept) {
     if (admitted_.size() >= limits::uploads_per_user)
       admitted_.clear(); // They are admitted again.
     if (!kept)
-      admitted_.insert(file);
-    put(x, file, kept);
+      admitted_.emplace(from.tenant, file);
+    put(x, from, file, kept);
   });
 }
 
-void owned_files::put(const waiting_request& x, const file_ref& file, bool kept) {
+void owned_files::put(const waiting_request& x, const asker& from, const file_ref& file,
+                      bool kept) {
   auto& body = std::get<wire::put_file>(x.what.body);
   auto end = body.offset + body.data.size();
-  state_.out->files.push_back(put_piece{{x.from->session, x.what.number},
-                                        state_.id,
-                                        file,
-                                        body.offset,
-                                        body.data,
-                                        x.what.bytes,
-                                        kept,
-                                        body.unnamed,
-                                        file_ref::of(body.found, end)});
+  state_.out->files.push_back(put_piece{from, state_.id, file, body.offset, body.data, x.what.bytes,
+                                        kept, body.unnamed, file_ref::of(body.found, end)});
 }
 
 void owned_files::on(const take_file& x) {
   state_.use();
-  admit(x.to, x.file, [this, x](bool kept) {
+  asker from{x.to.session, x.to.request, scope_of(x.to.tenant)};
+  admit(from, x.file, [this, x, from](bool kept) {
     if (kept)
       io_.commit({}, [this, x] { answer(x.to, x.file); });
     else
-      state_.out->files.push_back(copy_file{x.to, state_.id, x.file, x.home});
+      state_.out->files.push_back(copy_file{from, state_.id, x.file, x.home});
   });
 }
 
-/// The file's row, the usage, and the ban of the file.
-std::vector<query> owned_files::rows_of(file_id file) const {
-  return {row_at(keys::kept_file(state_.id, file)), row_at(keys::file_usage(state_.id)),
-          row_at(keys::banned_file(shard_of(state_.id), file))};
+/// Returns the tag under which the files of a request in this tenant count.
+uint64_t owned_files::scope_of(uint64_t tenant) const noexcept {
+  auto is_service = state_.account && state_.account->role == record::role::service;
+  return is_service && state_.tenant().empty() ? tenant : 0;
+}
+
+std::vector<query> owned_files::rows_of(file_id file, uint64_t tenant) const {
+  return {query::of_row(keys::kept_file(state_.id, file)),
+          query::of_row(keys::file_usage(state_.id, tenant)),
+          query::of_row(keys::banned_file(shard_of(state_.id), file)),
+          {keys::file_claims(state_.id, file), 2},
+          query::of_row(keys::file_claim(state_.id, file, tenant)),
+          query::of_row(keys::file_usage(state_.id))};
 }
 
 /// Answers if the user may not have it.
 void owned_files::admit(const asker& from, const file_ref& file, std::function<void(bool)> then) {
-  io_.load(rows_of(file.id()), [this, from, file, then = std::move(then)](const rows& found) {
-    if (is_kept(file, found))
-      then(true);
-    else if (auto why = refusal_of(file, found); why.code != ec::none)
-      refuse(from, why);
-    else
-      then(false);
-  });
+  io_.load(rows_of(file.id(), from.tenant),
+           [this, from, file, then = std::move(then)](const rows& found) {
+             if (is_kept(file, found))
+               then(true);
+             else if (auto why = refusal_of(file, found); why.code != ec::none)
+               refuse(from, why);
+             else
+               then(false);
+           });
 }
 
 /// Why a file cannot be had, from its rows.
 complaint owned_files::refusal_of(const file_ref& file, const rows& found) const {
-  if (!found.results[2].empty())
+  if (!found.results[ban_row].empty())
     return {ec::bad_file, "an operator has banned this file"};
-  if (!found.results[0].empty())
+  if (!found.results[kept_row].empty() && !is_kept_anywhere(file, found))
     return ec::conflict; // Another one whose hash begins alike.
   if (file.size > rules_.file_bytes)
     return over(rules_.file_bytes, "bytes in a file");
-  auto used = first<record::file_usage>(found, 1).value_or(record::file_usage{});
+  auto used = file_usage_in(found);
   auto full = used.files >= limits::files_per_user || used.bytes + file.size > rules_.user_bytes;
   return full ? ec::quota_exceeded : ec::none;
 }
@@ -126,20 +158,35 @@ void owned_files::refuse(const asker& to, const complaint& why) {
 
 void owned_files::on(const file_held& x) {
   state_.use();
-  change_rows(rows_of(x.file.id()), [this, x](const rows& found) -> decision {
-    admitted_.erase(x.file);
+  change_rows(rows_of(x.file.id(), x.to.tenant), [this, x](const rows& found) -> decision {
+    admitted_.erase({x.to.tenant, x.file});
     if (is_kept(x.file, found))
       return {{}, [this, x] { answer(x.to, x.file); }};
     if (auto why = refusal_of(x.file, found); why.code != ec::none)
       return {{}, [this, x, why] { refuse(x.to, why); }};
-    auto used = first<record::file_usage>(found, 1).value_or(record::file_usage{});
-    effect change;
-    change.put(keys::kept_file(state_.id, x.file.id()),
-               record::encode(record::kept_file{x.file, 0, state_.now.trusted()}));
-    change.put(keys::file_usage(state_.id),
-               record::encode(record::file_usage{used.bytes + x.file.size, used.files + 1}));
-    return {std::move(change), [this, x] { answer(x.to, x.file); }};
+    return {added(x, found), [this, x] { answer(x.to, x.file); }};
   });
+}
+
+/// Older nodes leave the claims of a file that they release, and take the user's first usage row
+/// for the one outside of tenants.
+effect owned_files::added(const file_held& x, const rows& found) const {
+  auto kept = first<record::kept_file>(found, kept_row).value_or(record::kept_file{x.file});
+  kept.since = state_.now.trusted();
+  effect change;
+  change.put(keys::kept_file(state_.id, x.file.id()), record::encode(kept));
+  if (!found.results[own_claim_row].empty())
+    return change;
+  auto tenant = x.to.tenant;
+  auto used = file_usage_in(found);
+  change.put(keys::file_usage(state_.id, tenant),
+             record::encode(record::file_usage{used.bytes + x.file.size, used.files + 1}));
+  if (tenant != 0 || !found.results[first_claim_rows].empty())
+    change.put(keys::file_claim(state_.id, x.file.id(), tenant),
+               record::encode(record::file_usage{x.file.size, 1}));
+  if (tenant != 0 && found.results[base_usage_row].empty())
+    change.put(keys::file_usage(state_.id), record::encode(record::file_usage{}));
+  return change;
 }
 
 /// Yes means that it will be here for long enough: if its grace is half over it begins
@@ -154,9 +201,10 @@ void owned_files::on(const check_file& x) {
     note_unlisted(state_, x.asker, note);
     io_.commit(std::move(note), [] {});
   }
-  change_rows(rows_of(x.file.id()), [this, x](const rows& found) -> decision {
-    auto kept = first<record::kept_file>(found, 0);
-    auto known = is_kept(x.file, found);
+  auto tenant = scope_of(x.tenant.value_or(0));
+  change_rows(rows_of(x.file.id(), tenant), [this, x](const rows& found) -> decision {
+    auto kept = first<record::kept_file>(found, kept_row);
+    auto known = x.tenant ? is_kept(x.file, found) : is_kept_anywhere(x.file, found);
     effect change;
     if (known && kept->names == 0
         && state_.now.trusted() > kept->since + rules_.grace.count() / 2) {
@@ -225,32 +273,49 @@ effect owned_files::renamed(const naming_change& x, const rows& found) const {
   return change;
 }
 
-/// Also the row of a banned file has its grace: erasing finds messages by it.
 void owned_files::on(const unneeded_file& x) {
+  release(x.file, 0);
+}
+
+/// Also the row of a banned file has its grace: erasing finds messages by it.
+void owned_files::release(file_id file, uint64_t tenant) {
   state_.use();
-  change_rows(rows_of(x.file), [this, x](const rows& found) -> decision {
-    auto kept = first<record::kept_file>(found, 0);
-    effect change;
-    change.frees = true;
-    auto banned = !found.results[2].empty();
-    if (kept && !banned && is_avatar(kept->file)) {
+  change_rows(rows_of(file, tenant), [this, file, tenant](const rows& found) -> decision {
+    auto kept = first<record::kept_file>(found, kept_row);
+    decision result{{}, [] {}};
+    if (kept && found.results[ban_row].empty() && is_avatar(kept->file)) {
       kept->since = state_.now.trusted();
-      change.put(keys::kept_file(state_.id, x.file), record::encode(*kept));
+      result.what.put(keys::kept_file(state_.id, file), record::encode(*kept));
     } else if (kept && kept->names == 0
                && state_.now.trusted() >= kept->since + rules_.grace.count()) {
-      erase(*kept, found, change);
+      result = released(*kept, tenant, found);
     }
-    return {std::move(change), [] {}};
+    result.what.frees = true;
+    return result;
   });
 }
 
-void owned_files::erase(const record::kept_file& x, const rows& found, effect& change) const {
-  auto used = first<record::file_usage>(found, 1).value_or(record::file_usage{});
-  used.bytes -= std::min(used.bytes, x.file.size);
-  used.files -= std::min<uint64_t>(used.files, 1);
-  change.erase(keys::kept_file(state_.id, x.file.id()));
-  if (state_.account)
-    change.put(keys::file_usage(state_.id), record::encode(used));
+/// Releases the file in one tenant, and continues with the next. Its row goes with the last claim.
+owned_files::decision owned_files::released(const record::kept_file& x, uint64_t tenant,
+                                            const rows& found) {
+  auto file = x.file.id();
+  auto& claims = found.results[first_claim_rows];
+  auto is_claimed = !found.results[own_claim_row].empty();
+  effect change;
+  if (is_claimed)
+    change.erase(keys::file_claim(state_.id, file, tenant));
+  if (state_.account && (is_claimed || claims.empty())) {
+    auto used = file_usage_in(found);
+    used.bytes -= std::min(used.bytes, x.file.size);
+    used.files -= std::min<uint64_t>(used.files, 1);
+    change.put(keys::file_usage(state_.id, tenant),
+               tenant != 0 && used.files == 0 ? frame{} : record::encode(used));
+  }
+  for (auto& claim : claims)
+    if (auto next = tenant_of_claim(claim); next != tenant)
+      return {std::move(change), [this, file, next] { release(file, next); }};
+  change.erase(keys::kept_file(state_.id, file));
+  return {std::move(change), [] {}};
 }
 
 bool owned_files::is_avatar(const file_ref& file) const {

@@ -19,6 +19,10 @@ namespace parley::core {
 /// The grace of the user's picture begins anew whenever it is over. A banned file has none: it goes
 /// once neither a message nor a case names it.
 ///
+/// A service of no tenant has its files, its uploads and its quota in each tenant separately. A
+/// claim is a row that records that it has a file in one tenant. A file without claims, or with the
+/// claim 0, was uploaded outside of tenants, and exists in all. The claims end with the file's row.
+///
 /// A change reads the rows that it changes first, so one follows the other.
 class owned_files {
 public:
@@ -52,10 +56,13 @@ private:
     std::function<decision(const rows&)> decide;
   };
 
-  void put(const waiting_request& x, const file_ref& file, bool kept);
+  void put(const waiting_request& x, const asker& from, const file_ref& file, bool kept);
   void admit(const asker& from, const file_ref& file, std::function<void(bool)> then);
-  std::vector<query> rows_of(file_id file) const;
-  void erase(const record::kept_file& x, const rows& found, effect& change) const;
+  uint64_t scope_of(uint64_t tenant) const noexcept;
+  std::vector<query> rows_of(file_id file, uint64_t tenant) const;
+  effect added(const file_held& x, const rows& found) const;
+  void release(file_id file, uint64_t tenant);
+  decision released(const record::kept_file& x, uint64_t tenant, const rows& found);
   complaint refusal_of(const file_ref& file, const rows& found) const;
   void answer(const asker& to, const file_ref& file);
   bool is_foreign(const check_file& x) const;
@@ -69,7 +76,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   file_rules rules_;
-  std::set<file_ref> admitted_; ///< They may be put, and are not stored yet.
+  std::set<std::pair<uint64_t, file_ref>> admitted_; ///< By tenant: allowed, and not stored yet.
   fifo<change> changes_;
 };
 

@@ -425,6 +425,7 @@ struct pulse {
 struct asker {
   session_id session;
   uint64_t request = 0;
+  uint64_t tenant = 0; ///< The tenant_tag() under which a new file counts (inbox/owned_files.hpp).
 };
 
 /// A file is on the disks of enough nodes, and the user had all of it or may have it.

@@ -273,7 +273,7 @@ bool get_fields(FileOf::Reader in, T& x) {
       x.tenant = in.getTenant();
     x.bound = in.getBound();
   } else {
-    x.to = {{in.getSession()}, in.getRequest()};
+    x.to = {{in.getSession()}, in.getRequest(), in.getTenant()};
   }
   if constexpr (std::same_as<T, take_file>) {
     x.home = {in.getHome()};
@@ -294,6 +294,7 @@ void put_fields(FileOf::Builder out, const T& x) {
   } else {
     out.setSession(x.to.session.value);
     out.setRequest(x.to.request);
+    out.setTenant(x.to.tenant);
   }
   if constexpr (std::same_as<T, take_file>)
     out.setHome(x.home.value);

@@ -82,7 +82,7 @@ OF_SHARDS = {
     "B file": Kind(LEFT, BLANK),
     "y file user": Kind(KEPT, BLANK, COMPARES),
     "z user conversation seq": Kind(KEPT, BLANK, COMPARES),
-    "g user": Kind(KEPT, BLANK),
+    "g user [[file] tag]": Kind(KEPT, BLANK),
     "u user slot2": Kind(OWN, GONE),
     "p user conversation": Kind(OWN, BLANK, untried="rests_test.py has a list that is long enough"),
     "s conversation": Kind(OWN, BLANK),

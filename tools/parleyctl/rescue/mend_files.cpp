@@ -91,11 +91,23 @@ private:
     if (!stays || is_banned)
       drop_avatar(keeper, file);
     if (stays != before.has_value())
-      count_usage(keeper, file, stays);
+      for (auto tenant : stays ? std::vector<uint64_t>{0} : drop_claims(keeper, file))
+        count_usage(keys::file_usage(keeper, tenant), file, stays);
   }
 
-  void count_usage(user_id keeper, const file_ref& file, bool is_added) const {
-    auto at = keys::file_usage(keeper);
+  /// Returns the tags of the tenants in which the file has counted.
+  std::vector<uint64_t> drop_claims(user_id keeper, const file_ref& file) const {
+    std::vector<uint64_t> result;
+    must(x_.rows.disk().scan(keys::file_claims(keeper, file.id()), [&result](auto at, auto) {
+      result.push_back(keys::seq_at_end(at));
+      return true;
+    }));
+    for (auto tenant : result)
+      x_.rows.erase(keys::file_claim(keeper, file.id(), tenant));
+    return result.empty() ? std::vector<uint64_t>{0} : result;
+  }
+
+  void count_usage(const key& at, const file_ref& file, bool is_added) const {
     auto used = x_.rows.get<record::file_usage>(at).value_or(record::file_usage{});
     if (is_added)
       x_.rows.put(at, record::file_usage{used.bytes + file.size, used.files + 1});

@@ -4,6 +4,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/files.hpp"
+#include "schema/tenants.hpp"
 
 namespace parley::core {
 
@@ -36,8 +37,8 @@ void file_requests::decide(const waiting_request& x, const wire::get_file& body)
 void file_requests::decide(const waiting_request& x, const wire::keep_file& body) {
   find_file(x, {body.seq, body.index, body.thumbnail},
             [this, x](const wire::file& file, shard_id home) {
-              room_.out->inboxes.push_back(
-                {x.from->user, take_file{{x.from->session, x.what.number}, ref_of(file), home}});
+              asker from{x.from->session, x.what.number, tenant_tag(room_.tenant)};
+              room_.out->inboxes.push_back({x.from->user, take_file{from, ref_of(file), home}});
             });
 }
 
