@@ -2,6 +2,7 @@
 
 #include "actors/directory.hpp"
 #include "actors/previews/preview_client.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include <caf/send.hpp>
 
@@ -50,11 +51,11 @@ inline void hand_to_queries(directory& to, std::vector<outcome>&& what) {
 /// Newer webhooks hold for all of this node at once.
 inline void hand_to_dispatcher(directory& to, std::vector<dispatcher_event>&& what) {
   for (auto& x : what) {
-    if (auto newer = std::get_if<webhooks_ptr>(&x)) {
+    if (auto newer = std::get_if<settings_ptr>(&x)) {
       to.learn_settings(*newer);
-      *newer = to.webhooks.get();
+      *newer = to.settings.get();
     }
-    if (to.dispatcher && (!is_announcement(x) || to.webhooks.admit_announcement()))
+    if (to.dispatcher && (!is_announcement(x) || to.settings.admit_announcement()))
       caf::anon_send(to.dispatcher, std::move(x));
   }
 }

@@ -23,9 +23,10 @@
 #include "actors/journal_gauges.hpp"
 #include "actors/open_queries.hpp"
 #include "actors/peer_book.hpp"
+#include "actors/settings_board.hpp"
 #include "actors/trouble_board.hpp"
-#include "actors/webhook_board.hpp"
 #include "persistence/backup/change_backlog.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/id_text.hpp"
 #include "schema/limits/connections.hpp"
 #include "schema/limits/safety.hpp"
@@ -73,7 +74,7 @@ struct directory : core::session_commons {
     auto identity = deployment.load();
     if (!own || !identity)
       return std::nullopt;
-    auto known = webhooks.get();
+    auto known = settings.get();
     return parley::standing{*identity, *own, known ? known->operations.restored_from : 0,
                             known ? known->operations.takeover.done : 0};
   }
@@ -198,15 +199,15 @@ struct directory : core::session_commons {
   purger_actor purger;
 
   /// Who is told of events and asked before sends, and who does that here.
-  webhook_board webhooks;
+  settings_board settings;
 
   /// The tenants' states and word lists that the rooms and inboxes of this node have read.
   core::policy_board policies;
 
   /// Takes settings that were read from a current copy.
-  void learn_settings(const webhooks_ptr& x) {
-    webhooks.offer(x);
-    if (auto newest = webhooks.get())
+  void learn_settings(const settings_ptr& x) {
+    settings.offer(x);
+    if (auto newest = settings.get())
       rights_version = newest->rights.version;
   }
   dispatcher_actor dispatcher;
@@ -216,14 +217,14 @@ struct directory : core::session_commons {
 
   /// Returns `retry` from the start of a cluster's node until it has read the settings.
   status settings_known() const {
-    if (replicas.empty() || webhooks.is_known())
+    if (replicas.empty() || settings.is_known())
       return {};
     return {ec::retry, "this node has not read the cluster's settings yet"};
   }
 
   /// Returns this node's copy of the operators' settings, which stand in `webhooks`.
   parley::operations operations() const {
-    auto known = webhooks.get();
+    auto known = settings.get();
     return known ? known->operations : parley::operations{};
   }
 

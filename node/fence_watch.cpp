@@ -43,7 +43,7 @@ void fence_watch::watch(const std::stop_token& stop) {
   auto is_first = true;
   do {
     auto self = dir_->standing();
-    auto settings = dir_->webhooks.get();
+    auto settings = dir_->settings.get();
     auto has_news = std::exchange(version, version_of(settings)) != version;
     if (self && (clock::now() >= look_at || has_news)) {
       look(*self, settings ? scheduled_target(settings->operations) : "", stop);

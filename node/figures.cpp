@@ -2,6 +2,7 @@
 
 #include "node/options/options.hpp"
 #include "persistence/rocks/rocks_metrics.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/limits/engine.hpp"
 
 #include <algorithm>
@@ -238,7 +239,7 @@ void gather_previews(const preview_meters& x, gathering& out) {
   out.put(std::move(results));
 }
 
-void gather_push(const push_figures& x, const webhooks_ptr& known, gathering& out) {
+void gather_push(const push_figures& x, const settings_ptr& known, gathering& out) {
   if (known && !known->push.apps.empty())
     gather_push_apps(x, known->push.apps, out);
   auto delays = family("parley_push_delay_seconds",
@@ -365,7 +366,7 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   gather_state(dir, result);
   gather_files(dir.file_board.found(), result);
   gather_webhooks(dir.webhook_meters.read(), result);
-  gather_push(dir.push_meters.read(), dir.webhooks.get(), result);
+  gather_push(dir.push_meters.read(), dir.settings.get(), result);
   gather_previews(dir.preview_meters, result);
   gather_store(disk, result);
   gather_dates(when, result);

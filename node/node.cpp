@@ -23,6 +23,7 @@
 #include "node/secrets/key_watch.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/connections.hpp"
 #include "schema/limits/engine.hpp"
@@ -197,7 +198,7 @@ status node::open(node_options options) {
     if (auto begun = cluster_->begin(); !begun.ok())
       return begun;
   started_at_ = std::chrono::steady_clock::now();
-  caf::anon_send(dir_->dispatcher, dispatcher_event{webhooks_ptr{}}); // Now it may read.
+  caf::anon_send(dir_->dispatcher, dispatcher_event{settings_ptr{}}); // Now it may read.
   clients_.accept();
   make_admin_endpoint(options);
   if (auto opened = open_admin_endpoint(options); !opened.ok())

@@ -122,7 +122,7 @@ status node::count_start(const node_options& options) {
 void node::read_settings() {
   for (uint8_t i = 0; i < shard_count; ++i)
     if ((!cluster_ || dir_->groups[i].current)
-        && parley::read_settings(*disk_, {i}, dir_->webhooks))
+        && parley::read_settings(*disk_, {i}, dir_->settings))
       return;
 }
 

@@ -2,6 +2,7 @@
 
 #include "persistence/backup/node/needed_files.hpp"
 #include "schema/client/content.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -10,7 +11,6 @@
 #include "schema/record.hpp"
 #include "schema/rows/message_row.hpp"
 #include "schema/tenants.hpp"
-#include "schema/webhook.hpp"
 
 #include <algorithm>
 #include <span>
@@ -40,7 +40,7 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'E', is_a<record::evidence>},
   {'F', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
   {'G', is_a<record::key_log_entry>},
-  {'H', [](std::string_view x) { return decode_webhooks(x) != nullptr; }},
+  {'H', [](std::string_view x) { return decode_settings(x) != nullptr; }},
   {'I', is_a<record::counter>},
   {'J', is_a<record::alerted>},
   {'K', is_a<record::user_keys>},

@@ -334,7 +334,7 @@ key_range directory_entries(shard_id shard, std::string_view directory, std::str
 template key_range directory_entries<user_id>(shard_id, std::string_view, std::string_view);
 template key_range directory_entries<conversation_id>(shard_id, std::string_view, std::string_view);
 
-key webhooks(shard_id shard) {
+key settings(shard_id shard) {
   return start(nobody_in(shard), 'H');
 }
 

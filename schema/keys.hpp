@@ -234,7 +234,7 @@ key reclaimed(conversation_id conversation);
 key change_note(user_id user, conversation_id conversation);
 bool is_reclaimed(const key& x) noexcept;
 key notification(time_us time, user_id user, conversation_id conversation, seq_t seq);
-key webhooks(shard_id shard);
+key settings(shard_id shard);
 key replays(shard_id shard, webhook_id webhook);
 key id_secret();
 

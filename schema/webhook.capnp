@@ -14,10 +14,10 @@ using Client.with;
 $Cxx.namespace("parley::webhook_schema");
 
 struct Webhooks {
-  # All of a cluster. Shard 0 has the original, and every other shard a copy.
+  # The cluster's settings. Shard 0 has the original, and every other shard a copy.
   version @0 :UInt64;
   lastId @1 :UInt64;
-  all @2 :List(Webhook);
+  all @2 :List(Webhook) $member("webhooks");
   restored @3 :Int64;
   # When the oldest backup was made that this data came back from; 0: none. Later events have their time in their id.
   pushApps @4 :List(PushApp) $member("push.apps") $sparse;

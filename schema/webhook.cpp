@@ -69,20 +69,6 @@ std::optional<feed_cursor> feed_cursor::from(std::string_view bytes) {
   return feed_cursor{{x[0], x[1]}, x[2], x[3], x[4], static_cast<time_us>(x[5])};
 }
 
-const webhook* webhooks::find(webhook_id id) const noexcept {
-  auto at = std::ranges::find(all, id, &webhook::id);
-  return at == all.end() ? nullptr : &*at;
-}
-
-const webhook* webhooks::before_send() const noexcept {
-  auto at = std::ranges::find(all, true, &webhook::before_send);
-  return at == all.end() || at->off ? nullptr : &*at;
-}
-
-bool webhooks::wants(event_type x) const noexcept {
-  return std::ranges::any_of(all, [x](const webhook& each) { return each.wants(x); });
-}
-
 std::string event_id(event_source of, uint64_t number, time_us time, time_us restored) {
   auto kind = (number & event_of_log) != 0      ? "/log/"
               : (number & event_of_person) != 0 ? "/user/"

@@ -84,44 +84,6 @@ struct webhook {
   friend bool operator==(const webhook&, const webhook&) = default;
 };
 
-/// All of a cluster.
-struct webhooks {
-  uint64_t version = 0; ///< Rises with each change.
-  webhook_id last_id{};
-  std::vector<webhook> all{};
-  time_us restored = 0; ///< When the oldest backup was made that this data came back from; 0: none.
-  push_settings push{};
-  parley::operations operations{};
-  rights_settings rights{};
-
-  const webhook* find(webhook_id id) const noexcept;
-
-  /// Null if there is none, or it is off.
-  const webhook* before_send() const noexcept;
-
-  /// If it is neither there nor removed, these are out of date.
-  bool was_removed(webhook_id id) const noexcept {
-    return id <= last_id && find(id) == nullptr;
-  }
-
-  bool wants(event_type x) const noexcept;
-};
-
-/// Null: there never was one.
-using webhooks_ptr = std::shared_ptr<const webhooks>;
-
-inline uint64_t version_of(const webhooks_ptr& x) noexcept {
-  return x ? x->version : 0;
-}
-
-/// Whether `other` was newer, and has been taken.
-inline bool take_newer(webhooks_ptr& known, const webhooks_ptr& other) {
-  auto is_newer = version_of(other) > version_of(known);
-  if (is_newer)
-    known = other;
-  return is_newer;
-}
-
 /// The messages and entries of a room's log that were written while a webhook's filters left the
 /// conversation out.
 struct webhook_gap {
@@ -186,12 +148,10 @@ inline constexpr uint64_t event_of_loss = uint64_t{1} << 61;   ///< The first se
 /// A restore gives numbers out a second time, so an event after `restored` has /TIME behind that.
 std::string event_id(event_source of, uint64_t number, time_us time, time_us restored);
 
-frame encode(const webhooks& x);
 frame encode(const std::vector<webhook_place>& xs);
 frame encode(const stored_event& x);
 
 /// Null if the bytes are malformed.
-webhooks_ptr decode_webhooks(std::string_view bytes);
 std::optional<std::vector<webhook_place>> decode_places(std::string_view bytes);
 std::optional<stored_event> decode_stored_event(std::string_view bytes);
 

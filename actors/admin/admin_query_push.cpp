@@ -47,7 +47,7 @@ void admin_query_state::command_settings(admin::give_command& x) {
   } else if (change != nullptr && changes_credentials(*change)) {
     if (!knows_settings())
       return;
-    auto known = dir_->webhooks.get();
+    auto known = dir_->settings.get();
     auto app = known ? known->push.find(change->values.name) : nullptr;
     if (app == nullptr)
       return refuse(ec::no_request, "this node has no push app of that name: see `push list`");

@@ -31,9 +31,9 @@ struct resident_state {
     as = own_life.writer;
     dir = std::move(directory);
     core.emplace(id, as, own_life.epoch);
-    if (!dir->webhooks.has_copy_of(shard_of(id), own_life.epoch)) {
-      core->read_webhooks();
-      reads_webhooks_in = own_life.epoch;
+    if (!dir->settings.has_copy_of(shard_of(id), own_life.epoch)) {
+      core->read_settings();
+      reads_settings_in = own_life.epoch;
     }
     follow_rules();
     core->share_policies(dir->policies);
@@ -80,8 +80,8 @@ struct resident_state {
       self->send(dir->shard(shard_of(id)), writer_failed{as});
     carry_out(std::move(out), now);
     if constexpr (std::is_same_v<Event, rows>) // The first ones are those that it woke with.
-      if (auto epoch = std::exchange(reads_webhooks_in, 0); epoch != 0 && !core->failed())
-        dir->webhooks.note_copy_of(shard_of(id), epoch);
+      if (auto epoch = std::exchange(reads_settings_in, 0); epoch != 0 && !core->failed())
+        dir->settings.note_copy_of(shard_of(id), epoch);
   }
 
   pointer self;
@@ -95,8 +95,8 @@ private:
       core->follow_disk(dir->last_write.load(std::memory_order_relaxed) != ec::none);
       core->follow_format(dir->agreed_format.load(std::memory_order_relaxed));
     }
-    if (auto version = dir->webhooks.version(); std::exchange(webhooks_seen, version) != version)
-      core->follow(dir->webhooks.get());
+    if (auto version = dir->settings.version(); std::exchange(settings_seen, version) != version)
+      core->follow(dir->settings.get());
   }
 
   actions begin() const {
@@ -128,8 +128,8 @@ private:
   writer_id as;
   directory_ptr dir;
   uint64_t handled = 0;
-  uint64_t webhooks_seen = 0;
-  uint64_t reads_webhooks_in = 0; ///< This epoch, until it has.
+  uint64_t settings_seen = 0;
+  uint64_t reads_settings_in = 0; ///< This epoch, until it has.
   std::chrono::microseconds armed = never;
   std::optional<typename Traits::core> core; ///< Last, so that its cold end is not prefetched.
 };

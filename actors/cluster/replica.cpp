@@ -201,7 +201,7 @@ void replica_state::show_rows() {
     return;
   shown.current = core_->has_current_rows();
   if (shown.current && id_ != map_group)
-    read_settings(*disk_, {id_.value}, dir_->webhooks);
+    read_settings(*disk_, {id_.value}, dir_->settings);
 }
 
 void replica_state::tell_role(const raft::role& x) {

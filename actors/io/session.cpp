@@ -245,7 +245,7 @@ void session_state::hand_to_screener(actions& what) {
 }
 
 void session_state::carry(actions&& what) {
-  if (dir_->webhooks.has_before_send() && !core->who().is_service())
+  if (dir_->settings.has_before_send() && !core->who().is_service())
     hand_to_screener(what);
   parley::carry(self, *dir_, {id_.value}, std::move(what));
 }

@@ -45,9 +45,9 @@ void notifier_state::step(Event&& x, const moment& now, push_actions& out) {
 }
 
 void notifier_state::follow_apps(const moment& now, push_actions& out) {
-  if (version_ == dir_->webhooks.version())
+  if (version_ == dir_->settings.version())
     return;
-  auto newest = dir_->webhooks.get();
+  auto newest = dir_->settings.get();
   version_ = version_of(newest);
   core_.step(newest ? newest->push : push_settings{}, now, out);
 }

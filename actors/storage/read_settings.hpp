@@ -1,7 +1,8 @@
 #pragma once
 
-#include "actors/webhook_board.hpp"
+#include "actors/settings_board.hpp"
 #include "persistence/store.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include <optional>
 #include <string>
@@ -10,11 +11,11 @@ namespace parley {
 
 /// Gives the node the cluster's settings as a shard's rows have them. These rows must be current:
 /// after a crash they may have an operator's key that was removed. Returns false if the read fails.
-inline bool read_settings(const store& disk, shard_id shard, webhook_board& to) {
+inline bool read_settings(const store& disk, shard_id shard, settings_board& to) {
   std::optional<std::string> row;
-  if (!read_row(disk, keys::webhooks(shard), row).ok())
+  if (!read_row(disk, keys::settings(shard), row).ok())
     return false;
-  to.offer(row ? decode_webhooks(*row) : nullptr);
+  to.offer(row ? decode_settings(*row) : nullptr);
   return true;
 }
 

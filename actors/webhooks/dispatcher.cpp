@@ -34,7 +34,7 @@ void dispatcher_state::step(Event&& x) {
 
 void dispatcher_state::take(dispatcher_event&& x) {
   if (is_announcement(x))
-    dir_->webhooks.note_announcement_taken();
+    dir_->settings.note_announcement_taken();
   step(std::move(x));
 }
 

@@ -17,7 +17,7 @@ void screener_state::step(F what) {
   webhook_actions out;
   out.meters = &dir_->meters;
   auto now = now_of(self);
-  core_->follow(dir_->webhooks.get());
+  core_->follow(dir_->settings.get());
   try {
     what(now, out);
   } catch (const std::exception& defect) {

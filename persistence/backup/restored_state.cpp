@@ -10,9 +10,9 @@ namespace parley {
 namespace {
 
 /// Settings that an earlier restore has paused, and nobody has resumed, stay on the lists.
-void pause_settings(webhooks& x) {
+void pause_settings(cluster_settings& x) {
   auto& paused = x.operations.takeover;
-  for (auto& hook : x.all)
+  for (auto& hook : x.webhooks)
     if (!hook.pull && !hook.before_send && !std::exchange(hook.off, true))
       paused.paused_webhooks.push_back(hook.id);
   for (auto& app : x.push.apps)
@@ -37,14 +37,14 @@ status check_restore_choice(const incarnation& maker, restore_as choice) {
                          " the original, restore one of the original's backups"};
 }
 
-webhooks settings_after_restore(webhooks before, const restore_facts& x) {
+cluster_settings settings_after_restore(cluster_settings before, const restore_facts& x) {
   auto next = std::move(before);
   ++next.version;
   if (next.restored == 0) // Numbers are given out again, so later events need new ids.
     next.restored = x.until;
   auto& own = next.operations;
   if (x.choice == restore_as::copy) {
-    std::erase_if(next.all, [](const webhook& hook) { return !hook.pull; });
+    std::erase_if(next.webhooks, [](const webhook& hook) { return !hook.pull; });
     next.push.apps.clear();
     own = {.operators = std::move(own.operators)};
   } else if (x.pauses) {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "persistence/store.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/incarnation.hpp"
-#include "schema/webhook.hpp"
 
 // The changes that a restore makes in the data of a backup, be that of a cluster or of one node.
 
@@ -22,7 +22,7 @@ status check_restore_choice(const incarnation& maker, restore_as choice);
 ///
 /// A copy loses the webhooks, the before-send hook, the push apps and the schedule of backups, with
 /// their secrets. Any other restore pauses them, except the hook, until it has taken over.
-webhooks settings_after_restore(webhooks before, const restore_facts& x);
+cluster_settings settings_after_restore(cluster_settings before, const restore_facts& x);
 
 /// Adds the change that ends all tokens of the service account, if `rows` have that.
 status end_service_tokens(const row_view& rows, effect& out);

@@ -1,7 +1,7 @@
 #include "schema/admin.hpp"
 
 #include "schema/admin.mapping.hpp"
-#include "schema/webhook.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include <algorithm>
 
@@ -101,7 +101,7 @@ frame admin::encode(const reply& x) {
   return mapping::encode<schema::AdminReply>(x);
 }
 
-frame encode(const webhooks& x) {
+frame encode(const cluster_settings& x) {
   return mapping::encode<webhook_schema::Webhooks>(x);
 }
 
@@ -113,8 +113,8 @@ frame encode(const stored_event& x) {
   return mapping::encode<webhook_schema::Event>(x);
 }
 
-webhooks_ptr decode_webhooks(std::string_view bytes) {
-  return mapping::decode<webhook_schema::Webhooks, webhooks_ptr>(bytes).value_or(nullptr);
+settings_ptr decode_settings(std::string_view bytes) {
+  return mapping::decode<webhook_schema::Webhooks, settings_ptr>(bytes).value_or(nullptr);
 }
 
 std::optional<std::vector<webhook_place>> decode_places(std::string_view bytes) {

@@ -1,5 +1,5 @@
+#include "schema/cluster_settings.hpp"
 #include "schema/record.hpp"
-#include "schema/webhook.hpp"
 #include "tests/fuzz/round_trip.hpp"
 
 // Rows of a store that went bad, or that another build wrote. The first byte says which
@@ -42,7 +42,7 @@ constexpr void (*kinds[])(std::string_view) = {
   take_for<record::report_case>,
   take_for<record::evidence>,
   take_for<record::reports_made>,
-  [](std::string_view bytes) { (void)decode_webhooks(bytes); },
+  [](std::string_view bytes) { (void)decode_settings(bytes); },
   [](std::string_view bytes) { (void)decode_places(bytes); },
   [](std::string_view bytes) { (void)decode_stored_event(bytes); },
 };

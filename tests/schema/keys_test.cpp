@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(golden_bytes) {
   BOOST_TEST(parts(keys::file_usage(alice)) == "3f g " + user);
   BOOST_TEST(parts(keys::id_secret()) == "00 S 00000000000000000000000000000001");
   BOOST_TEST(parts(keys::online_session(alice, 1024 + 259)) == "3f u " + user + " 0103");
-  BOOST_TEST(parts(keys::webhooks({1})) == "01 H 04000000000000000000000000000001");
+  BOOST_TEST(parts(keys::settings({1})) == "01 H 04000000000000000000000000000001");
   BOOST_TEST(parts(keys::replays({1}, {2}))
              == "01 R 04000000000000000000000000000001 0000000000000002");
   BOOST_TEST(parts(keys::gone(room, 70)) == "01 Z " + conversation + " 000000000000007f");

@@ -1,6 +1,7 @@
 #include "actors/core/mail/mail_codec.hpp"
 #include "schema/admin.hpp"
 #include "schema/capnp_frame.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/client_side.hpp"
@@ -84,7 +85,7 @@ const std::map<std::string, rewriter> rewriters{
   {"record.Revised", rewrite_row<record::revised>},
   {"webhook.Event", rewrite<decode_stored_event>},
   {"webhook.Places", rewrite<decode_places>},
-  {"webhook.Webhooks", rewrite<decode_webhooks>},
+  {"webhook.Webhooks", rewrite<decode_settings>},
   {"cluster.ClusterMap", rewrite<decode_cluster_map>},
   {"peer.CopyPage", rewrite<decode_copy_page>},
   {"peer.CopyRequest", rewrite<decode_copy_request>},

@@ -1,4 +1,4 @@
-#include "schema/webhook.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include "schema/admin.hpp"
 #include "schema/identity.hpp"
@@ -41,16 +41,16 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_the_webhooks) {
                      "0200000000000000 0300000000000000 0100000022000000 6164610000000000 "
                      "0100000032000000 6f72646572000000 612f620000000000 6e65770000000000 "
                      "6f6c640000000000";
-  auto bytes = encode(webhooks{8, {9}, {with_every_field()}, 10});
+  auto bytes = encode(cluster_settings{8, {9}, {with_every_field()}, 10});
   frame before_feeds{testing::bytes_in("0000000021000000 0000000003000100 0800000000000000 "
                                        "0900000000000000 0a00000000000000 "
                                        + list)};
-  BOOST_TEST(hex(encode(*decode_webhooks(before_feeds.bytes())).bytes()) == hex(bytes.bytes()));
-  BOOST_TEST(decode_webhooks(bytes.bytes())->restored == 10);
+  BOOST_TEST(hex(encode(*decode_settings(before_feeds.bytes())).bytes()) == hex(bytes.bytes()));
+  BOOST_TEST(decode_settings(bytes.bytes())->restored == 10);
   auto of_0_2_0 = "0000000020000000 0000000002000100 0800000000000000 0900000000000000 " + list;
   std::erase(of_0_2_0, ' ');
-  auto released = decode_webhooks(frame{*from_hex(of_0_2_0)}.bytes());
-  BOOST_TEST((released->all.at(0) == with_every_field() && released->restored == 0));
+  auto released = decode_settings(frame{*from_hex(of_0_2_0)}.bytes());
+  BOOST_TEST((released->webhooks.at(0) == with_every_field() && released->restored == 0));
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_places) {

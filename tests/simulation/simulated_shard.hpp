@@ -219,7 +219,7 @@ public:
 
   core::shard<simulated_shard> core;
   room_rules rules;
-  webhooks_ptr hooks;
+  settings_ptr settings;
   writer_id reader; ///< Of what the shard itself asks history.
 
 private:
@@ -227,7 +227,7 @@ private:
   Ptr begin(Id id, life as) {
     auto result = std::make_shared<typename Ptr::element_type>(id, as);
     node_.own(as.writer, result);
-    result->core.follow(hooks);
+    result->core.follow(settings);
     hand_to(result, [this, result] {
       actions out;
       result->core.start(node_.time(), out);

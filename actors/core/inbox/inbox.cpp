@@ -52,12 +52,12 @@ void inbox::start(moment now, actions& out) {
   state_.out = &out;
   state_.use();
   auto shard = shard_of(state_.id);
-  reads_webhooks_ = reads_webhooks_ || state_.id == nobody_in(shard);
+  reads_settings_ = reads_settings_ || state_.id == nobody_in(shard);
   std::vector<query> queries{query::of_row(keys::account(state_.id)),
                              {keys::mailboxes(state_.id), limits::conversations_at_once},
                              {keys::contacts(state_.id)}};
-  if (reads_webhooks_)
-    queries.push_back(query::of_row(keys::webhooks(shard)));
+  if (reads_settings_)
+    queries.push_back(query::of_row(keys::settings(shard)));
   io_.load_unconfirmed(std::move(queries), [this](const rows& x) {
     for (auto& row : x.results[0])
       state_.account = record::decode<record::account>(row.value.bytes());
@@ -69,7 +69,7 @@ void inbox::start(moment now, actions& out) {
         if (is_to_forget(*contact, state_.now.trusted()))
           contacts_.when_known([] {}); // Reading them deletes it.
       }
-    if (reads_webhooks_)
+    if (reads_settings_)
       settings_.load(x.results[3]);
     load_list(x.results[1]);
   });

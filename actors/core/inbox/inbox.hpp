@@ -100,13 +100,13 @@ public:
   }
 
   /// Before start(): the shard may have newer webhooks than the node knows.
-  void read_webhooks() noexcept {
-    reads_webhooks_ = true;
+  void read_settings() noexcept {
+    reads_settings_ = true;
   }
 
   /// Whenever the node has heard of newer ones.
-  void follow(const webhooks_ptr& x) {
-    take_newer(state_.hooks, x);
+  void follow(const settings_ptr& x) {
+    take_newer(state_.settings, x);
   }
 
   void step(inbox_event event, moment now, actions& out);
@@ -249,7 +249,7 @@ private:
   user_vault vault_;
   token_owners owners_;
 
-  bool reads_webhooks_ = false;
+  bool reads_settings_ = false;
   std::vector<inbox_event> early_; ///< What came before the list, or the policy, was loaded.
 };
 

@@ -44,10 +44,10 @@ void inbox_io::learn_settings(std::function<void(ec)> then) {
   auto learn = [this, then = std::move(then)](const rows& found) {
     if (found.code != ec::none)
       return then(ec::retry);
-    learn_webhooks(found.results[0], state_.hooks, *state_.out);
+    take_settings_row(found.results[0], state_.settings, *state_.out);
     then(ec::none);
   };
-  load_elsewhere({query::of_row(keys::webhooks({0}))}, learn, true);
+  load_elsewhere({query::of_row(keys::settings({0}))}, learn, true);
 }
 
 std::optional<query> inbox_io::rest_of(key_range all, const std::vector<row>& part) {
@@ -107,7 +107,7 @@ void inbox_io::write_lazily(effect what) {
 
 void inbox_io::tell_webhooks(event_type type, facts what, conversation_id in,
                              std::string_view tenant) {
-  if (!state_.hooks)
+  if (!state_.settings)
     return;
   last_event_ = std::max(last_event_ + 1, state_.now.wall);
   if (state_.account)
@@ -117,7 +117,7 @@ void inbox_io::tell_webhooks(event_type type, facts what, conversation_id in,
   if (!tenant.empty())
     what.emplace_back("tenant", tenant);
   auto bytes = encode(stored_event{type, last_event_, std::move(what)});
-  for (auto& hook : state_.hooks->all)
+  for (auto& hook : state_.settings->webhooks)
     if (hook.wants(type) && hook.covers(state_.id) && hook.covers(in) && hook.tags.empty()
         && hook.covers_tenant(tenant))
       events_.push_back({keys::person_event(state_.id, hook.id, last_event_), bytes});

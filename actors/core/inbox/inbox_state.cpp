@@ -44,7 +44,7 @@ right_set inbox_state::denied() const {
   if (!account || account->role != record::role::person)
     return 0;
   auto name = account->rights.empty() ? default_profile : account->rights;
-  auto profile = hooks ? find_named(hooks->rights.profiles, name) : nullptr;
+  auto profile = settings ? find_named(settings->rights.profiles, name) : nullptr;
   if (profile == nullptr && !account->rights.empty())
     return all_rights;
   unsigned result = account->tenant.empty() ? 0 : set_of(user_right::close_account);

@@ -30,7 +30,7 @@ struct inbox_state {
   ec failure = ec::none;
   bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
   uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.
-  webhooks_ptr hooks;
+  settings_ptr settings;
   std::vector<online_device> devices;
   conversation_list list;
   list_places places; ///< How many conversations there may be.

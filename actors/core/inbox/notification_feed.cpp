@@ -33,7 +33,7 @@ void notification_feed::on(const absence_note& x) {
   if (at == state_.list.end())
     return; // Is told of it soon, and of this again.
   auto& box = at->second.box;
-  auto is_heard = keeps_ || (state_.hooks && state_.hooks->wants(event_type::user_away));
+  auto is_heard = keeps_ || (state_.settings && state_.settings->wants(event_type::user_away));
   auto is_person = state_.account && state_.account->role == record::role::person;
   auto wanted = is_heard && is_person && state_.devices.empty() && box.left == 0
                 && box.read_seq < x.what.seq && !box.is_muted(state_.now.trusted());
@@ -76,7 +76,7 @@ void notification_feed::write(const absence_note& x, uint32_t mentions, uint64_t
   if (keeps_)
     change.put(keys::notification(what.time, state_.id, x.conversation, what.seq),
                record::encode(what));
-  if (state_.hooks)
+  if (state_.settings)
     tell_webhooks(what);
   io_.commit(std::move(change), std::move(then));
 }

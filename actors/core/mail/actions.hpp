@@ -3,6 +3,7 @@
 #include "actors/core/mail/mail.hpp"
 #include "actors/core/telemetry/meters.hpp"
 #include "actors/core/telemetry/tracer.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/limits/rich.hpp"
 
 #include <chrono>
@@ -98,9 +99,9 @@ struct actions {
 };
 
 /// Takes a shard's copy of the webhooks, if it is newer. Then the node may not know them either.
-inline void learn_webhooks(const std::vector<row>& found, webhooks_ptr& known, actions& out) {
+inline void take_settings_row(const std::vector<row>& found, settings_ptr& known, actions& out) {
   for (auto& x : found)
-    if (take_newer(known, decode_webhooks(x.value.bytes())))
+    if (take_newer(known, decode_settings(x.value.bytes())))
       out.webhooks.emplace_back(known);
 }
 

@@ -68,7 +68,7 @@ std::optional<question> question_for(const webhook& hook, const origin& from, co
   return asked && hook_applies_to(hook, asked->what) ? asked : std::nullopt;
 }
 
-ec verdict_on(const webhooks& all, const origin& from, conversation_id in,
+ec verdict_on(const cluster_settings& all, const origin& from, conversation_id in,
               const wire::client_body& x) {
   if (from.verdict != verdict::none)
     return from.verdict == verdict::refused ? ec::refused : ec::none;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/core/mail/origin.hpp"
-#include "schema/webhook.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include <optional>
 #include <string_view>
@@ -21,7 +21,7 @@ std::optional<question> question_for(const webhook& hook, const origin& from, co
                                      const wire::client_body& x);
 
 /// `refused`; `retry` if the hook has not answered; or none.
-ec verdict_on(const webhooks& all, const origin& from, conversation_id in,
+ec verdict_on(const cluster_settings& all, const origin& from, conversation_id in,
               const wire::client_body& x);
 
 } // namespace parley

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/core/mail/origin.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/command.hpp"
 #include "schema/rows/effect.hpp"
-#include "schema/webhook.hpp"
 
 #include <string>
 #include <variant>
@@ -79,7 +79,7 @@ struct worker_request {
   uint64_t number = 0;
   webhook_id feed;
   std::variant<wire::pull, settlement> what;
-  webhooks_ptr settings{}; ///< They say whether the feed exists.
+  settings_ptr settings{}; ///< They say whether the feed exists.
 };
 
 /// The replay is durable in a conversation.
@@ -112,7 +112,7 @@ struct shard_led {
 
 /// Webhooks among them are newer ones than the node may know.
 using dispatcher_event = std::variant<events_wait, place_set_back, rows_written, webhooks_copied,
-                                      shard_led, webhooks_ptr, command, lease_news, worker_request>;
+                                      shard_led, settings_ptr, command, lease_news, worker_request>;
 
 /// Nobody has asked for it, and it may be lost: the dispatcher's census finds such events.
 inline bool is_announcement(const dispatcher_event& x) noexcept {

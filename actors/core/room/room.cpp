@@ -77,10 +77,10 @@ void room::start(moment now, actions& out) {
                              {keys::outbox(id)},
                              {keys::outsiders(id)},
                              query::of_row(keys::reclaimed(id))};
-  if (state_.hooks || reads_webhooks_)
+  if (state_.settings || reads_settings_)
     queries.push_back(query::of_row(keys::webhook_places(id)));
-  if (reads_webhooks_)
-    queries.push_back(query::of_row(keys::webhooks(shard_of(id))));
+  if (reads_settings_)
+    queries.push_back(query::of_row(keys::settings(shard_of(id))));
   reads_.load(std::move(queries), [this](const rows& found) { load(found); });
 }
 
@@ -150,8 +150,8 @@ void room::load(const rows& found) {
       kept_.load(counter->value);
   if (conversation && conversation->dissolved && conversation->dissolved_at == 0)
     conversation->dissolved_at = state_.last_time; // Format 9 does not say when.
-  if (reads_webhooks_)
-    learn_webhooks(found.results[7], state_.hooks, *state_.out);
+  if (reads_settings_)
+    take_settings_row(found.results[7], state_.settings, *state_.out);
   places_.load(found.results.size() > 6 ? found.results[6] : std::vector<row>{});
   loaded_ = true;
   auto early = std::exchange(early_, {});

@@ -89,13 +89,13 @@ public:
   }
 
   /// Before start(): the shard may have newer webhooks than the node knows.
-  void read_webhooks() noexcept {
-    reads_webhooks_ = true;
+  void read_settings() noexcept {
+    reads_settings_ = true;
   }
 
   /// Whenever the node has heard of newer ones.
-  void follow(const webhooks_ptr& x) {
-    take_newer(state_.hooks, x);
+  void follow(const settings_ptr& x) {
+    take_newer(state_.settings, x);
   }
 
   /// When the next tick is due.
@@ -258,7 +258,7 @@ private:
   reminders reminders_;
   scheduled_messages scheduled_;
 
-  bool reads_webhooks_ = false;
+  bool reads_settings_ = false;
   early_events early_;
 };
 

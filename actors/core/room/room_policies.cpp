@@ -30,9 +30,9 @@ bool room_policies::know_settings(const waiting_request& x) {
   if (has_read_settings_ || !(lacks_own || names_type_or_role(x.what.body)))
     return true;
   if (!reads_.hold_up())
-    reads_.load_elsewhere({query::of_row(keys::webhooks({0}))}, [this](const rows& found) {
+    reads_.load_elsewhere({query::of_row(keys::settings({0}))}, [this](const rows& found) {
       if (found.code == ec::none)
-        learn_webhooks(found.results[0], room_.hooks, *room_.out);
+        take_settings_row(found.results[0], room_.settings, *room_.out);
       has_read_settings_ = true;
     });
   return false;

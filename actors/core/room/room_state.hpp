@@ -28,7 +28,7 @@ struct room_state {
 
   conversation_id id;
   room_rules rules;
-  webhooks_ptr hooks;
+  settings_ptr settings;
   ec failure = ec::none; ///< After a refused append.
 
   // Of the step that is being taken.
@@ -165,7 +165,7 @@ struct room_state {
   }
 
   const room_type* type_named(std::string_view name) const noexcept {
-    return hooks ? find_named(hooks->rights.room_types, name) : nullptr;
+    return settings ? find_named(settings->rights.room_types, name) : nullptr;
   }
 
   bool hides_member_events() const noexcept {
@@ -245,7 +245,7 @@ struct room_state {
 
   /// Whether the before-send hook allows the request; the code says why not.
   ec verdict_on(const waiting_request& x) const {
-    return hooks ? parley::verdict_on(*hooks, *x.from, id, x.what.body) : ec::none;
+    return settings ? parley::verdict_on(*settings, *x.from, id, x.what.body) : ec::none;
   }
 
   /// The same for a direct chat with `other`, also one that a first message would create.

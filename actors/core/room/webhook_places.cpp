@@ -62,7 +62,7 @@ void webhook_places::cover(pending_append& x) {
   auto has_entries = first_entry <= appended_entries_;
   if (has_entries)
     log_changed_in_ = x.number;
-  if (!room_.hooks || (x.messages.empty() && !has_entries))
+  if (!room_.settings || (x.messages.empty() && !has_entries))
     return;
   auto by_room = [](const stored_message& y) { return y.counter == 0; };
   auto may_have = events_of_messages;
@@ -70,7 +70,7 @@ void webhook_places::cover(pending_append& x) {
     may_have |= events_of_rooms;
   auto first = x.messages.empty() ? room_.head + 1 : x.messages.front().seq;
   auto unwritten = false;
-  for (auto& hook : room_.hooks->all) {
+  for (auto& hook : room_.settings->webhooks) {
     if (auto known = find(hook.id)) {
       unwritten = follow_filters(hook, *known, {first, first_entry}) || unwritten;
     } else if ((hook.wanted & may_have) != 0 && concerns(hook)) {
@@ -104,7 +104,7 @@ void webhook_places::announce_all(const room_log& log) {
     log_changed_in_ = 0;
   }
   lease_ends_at_ = never;
-  if (!room_.hooks)
+  if (!room_.settings)
     return;
   auto is_over = [this, &log](place& x) {
     if (std::max(x.replayed_in, x.leased_in) > log.durable())
@@ -113,9 +113,9 @@ void webhook_places::announce_all(const room_log& log) {
       room_.out->webhooks.emplace_back(place_set_back{room_.id, x.webhook});
     if (std::exchange(x.leased_in, 0) != 0)
       tell_lease(x);
-    auto hook = room_.hooks->find(x.webhook);
+    auto hook = room_.settings->find(x.webhook);
     if (hook == nullptr)
-      return room_.hooks->was_removed(x.webhook);
+      return room_.settings->was_removed(x.webhook);
     if (is_leased(x)) {
       std::chrono::microseconds rest{x.leased_until - room_.now.trusted()};
       lease_ends_at_ = std::min(lease_ends_at_, room_.now.steady + rest);
@@ -204,7 +204,7 @@ events_wait webhook_places::waiting_at(const webhook_place& x, const webhook& ho
 // -- what the dispatcher says ---------------------------------------------------------------
 
 void webhook_places::on(const place_order& x, room_log& log) {
-  auto hook = room_.hooks ? room_.hooks->find(x.place.webhook) : nullptr;
+  auto hook = room_.settings ? room_.settings->find(x.place.webhook) : nullptr;
   if (x.what == place_order::verb::ask)
     ask(x.place.webhook);
   else if (x.what == place_order::verb::told)
@@ -220,7 +220,7 @@ void webhook_places::on(const place_order& x, room_log& log) {
 void webhook_places::ask(webhook_id id) {
   events_wait answer{same_bits<event_source>(room_.id), {id}, conversation_events{}};
   auto known = find(id);
-  auto hook = room_.hooks ? room_.hooks->find(id) : nullptr;
+  auto hook = room_.settings ? room_.settings->find(id) : nullptr;
   if (known != nullptr && hook != nullptr && known->replayed_in == 0 && !is_leased(*known)) {
     skip_unwanted(*hook, *known);
     known->announced = known->seq <= room_.committed_head || known->entry <= durable_entries_;

@@ -12,9 +12,9 @@ namespace parley::core {
 namespace {
 
 /// A schedule that an operator has set since the restore stays.
-void end_takeover(webhooks& to, time_us now) {
+void end_takeover(cluster_settings& to, time_us now) {
   auto paused = std::exchange(to.operations.takeover, {.asked = true, .done = now});
-  for (auto& hook : to.all)
+  for (auto& hook : to.webhooks)
     hook.off = hook.off && std::ranges::count(paused.paused_webhooks, hook.id) == 0;
   for (auto& app : to.push.apps)
     app.off = app.off && std::ranges::count(paused.paused_apps, app.name) == 0;
@@ -33,7 +33,7 @@ std::string_view role_of(const standing& x, const takeover& state) {
 
 } // namespace
 
-bool apply_takeover(const change_operations& x, webhooks& to, time_us now) {
+bool apply_takeover(const change_operations& x, cluster_settings& to, time_us now) {
   using verb = change_operations::verb;
   auto& state = to.operations.takeover;
   if (x.what != verb::take_over && x.what != verb::note_takeover)

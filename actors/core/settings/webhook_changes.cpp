@@ -57,8 +57,8 @@ bool suits(const change_webhook& x, const webhook& hook) {
          && (!hook.pull || (hook.url.empty() && x.what != verb::renew_secret && !sets_secret(x)));
 }
 
-bool clashes(const webhook& x, const webhooks& with) {
-  return std::ranges::any_of(with.all, [&x](const webhook& other) {
+bool clashes(const webhook& x, const cluster_settings& with) {
+  return std::ranges::any_of(with.webhooks, [&x](const webhook& other) {
     if (other.id != x.id && !x.name.empty() && other.name == x.name && other.pull == x.pull)
       return true;
     return other.id != x.id && other.before_send == x.before_send
@@ -68,8 +68,8 @@ bool clashes(const webhook& x, const webhooks& with) {
   });
 }
 
-webhook& add_to(webhooks& all, const change_webhook& x) {
-  auto& added = all.all.emplace_back();
+webhook& add_to(cluster_settings& all, const change_webhook& x) {
+  auto& added = all.webhooks.emplace_back();
   added.id = {++all.last_id.value};
   added.before_send = x.values.before_send;
   added.timeout_ms = added.before_send ? limits::before_send_within.count() : 0;
@@ -89,12 +89,12 @@ void add_filter(std::string_view name, const std::vector<std::string>& words, fa
 
 } // namespace
 
-ec apply(const change_webhook& x, webhooks& to, time_us now, facts& shown) {
-  if (x.what == verb::add && to.all.size() >= limits::webhooks)
+ec apply(const change_webhook& x, cluster_settings& to, time_us now, facts& shown) {
+  if (x.what == verb::add && to.webhooks.size() >= limits::webhooks)
     return ec::too_many;
   auto id = x.what == verb::add ? add_to(to, x).id : x.values.id;
-  auto hook = std::ranges::find(to.all, id, &webhook::id);
-  if (hook == to.all.end())
+  auto hook = std::ranges::find(to.webhooks, id, &webhook::id);
+  if (hook == to.webhooks.end())
     return ec::no_request;
   set_values(x, *hook);
   if (!suits(x, *hook))
@@ -115,7 +115,7 @@ ec apply(const change_webhook& x, webhooks& to, time_us now, facts& shown) {
     shown.emplace_back("secret", "whsec_" + to_base64(hook->secret));
   if (x.what == verb::remove) {
     shown = {{"removed", id.value}};
-    to.all.erase(hook);
+    to.webhooks.erase(hook);
   }
   return ec::none;
 }

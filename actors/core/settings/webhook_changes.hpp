@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/cluster_settings.hpp"
 #include "schema/command.hpp"
 
 namespace parley::core {
@@ -8,7 +9,7 @@ namespace parley::core {
 /// secret is shown this once. `no_request`: there is no such webhook. `conflict`: another one has
 /// this URL or name, or is asked before sends. `too_many`. `forbidden`: not for this kind of
 /// webhook.
-ec apply(const change_webhook& x, webhooks& to, time_us now, facts& shown);
+ec apply(const change_webhook& x, cluster_settings& to, time_us now, facts& shown);
 
 /// For operators: all but its id and its secrets.
 facts describe(const webhook& x);

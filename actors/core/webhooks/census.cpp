@@ -26,14 +26,14 @@ void census::hurry() noexcept {
   due_at_ = std::min(due_at_, begun_at_ + std::max(soon, took_ * limits::webhook_census_share));
 }
 
-void census::go_on(const webhooks_ptr& hooks) {
-  if (loading_ || !hooks || (!running_ && io_.now.steady < due_at_))
+void census::go_on(const settings_ptr& settings) {
+  if (loading_ || !settings || (!running_ && io_.now.steady < due_at_))
     return;
   if (!running_) {
     running_ = tidy_ = true;
     begun_at_ = io_.now.steady;
     due_at_ = never;
-    hooks_ = hooks;
+    settings_ = settings;
     left_ = io_.led;
   }
   left_ &= io_.led;
@@ -74,7 +74,7 @@ void census::take(const rows& found) {
         take_places(x);
       else if (what != kind::replays)
         take_event(x, what == kind::letters);
-      else if (hooks_->was_removed({keys::seq_at_end(x.key.bytes())}))
+      else if (settings_->was_removed({keys::seq_at_end(x.key.bytes())}))
         litter_.erase(x.key);
     if (page->size() == page_rows)
       unread_[what] = behind(*page, range);
@@ -92,7 +92,7 @@ void census::take(const rows& found) {
 /// A room that is asked forgets the webhooks that were removed.
 void census::take_places(const row& x) {
   for (auto& place : decode_places(x.value.bytes()).value_or(std::vector<webhook_place>{})) {
-    if (!hooks_->was_removed(place.webhook)) {
+    if (!settings_->was_removed(place.webhook)) {
       note_waiting(place.webhook, place.since);
       continue;
     }
@@ -109,9 +109,9 @@ void census::take_event(const row& x, bool is_letter) {
   if (is_letter)
     time = decode_stored_event(x.value.bytes()).value_or(stored_event{}).refused;
   auto is_over = time + kept.count() <= io_.now.trusted();
-  if (is_over && !hooks_->was_removed(named.webhook))
+  if (is_over && !settings_->was_removed(named.webhook))
     io_.meters.add(&webhook_figures::lost);
-  if (is_over || hooks_->was_removed(named.webhook))
+  if (is_over || settings_->was_removed(named.webhook))
     litter_.erase(x.key);
   else if (is_letter)
     letters_[named.webhook].emplace_back(time, x.key);
@@ -151,7 +151,7 @@ void census::end() {
   io_.meters.waits(all.waiting, all.oldest);
   auto is_hurried = std::exchange(due_at_, never) != never;
   std::chrono::microseconds usual = limits::webhook_census_every;
-  if (!hooks_->all.empty())
+  if (!settings_->webhooks.empty())
     due_at_ = begun_at_ + std::max(usual, took_ * limits::webhook_census_share);
   if (is_hurried || !tidy_ || all.waiting != 0)
     hurry();

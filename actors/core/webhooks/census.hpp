@@ -32,7 +32,7 @@ public:
   void hurry() noexcept;
 
   /// Reads the next page, if it is time.
-  void go_on(const webhooks_ptr& hooks);
+  void go_on(const settings_ptr& settings);
 
 private:
   enum class kind : uint8_t { places, people, letters, replays };
@@ -47,7 +47,7 @@ private:
 
   dispatcher_io& io_;
   std::function<void(webhook_id, shard_id)> overlooked_;
-  webhooks_ptr hooks_;
+  settings_ptr settings_;
   std::map<webhook_id, count> last_;
   std::chrono::microseconds begun_at_{};
   std::chrono::microseconds took_{};

@@ -48,7 +48,7 @@ void dispatcher::step(moment now, webhook_actions& out, F what) {
     x.events.go_on();
     x.replay.go_on(x.events.hook());
   });
-  census_.go_on(hooks_);
+  census_.go_on(settings_);
   listeners_.hold();
 }
 
@@ -79,7 +79,7 @@ void dispatcher::start_over() {
   for_each(*this, [this](auto& x) { io_.forget(x.events.hook().id); });
   posted_.clear();
   pulled_.clear();
-  hooks_.reset();
+  settings_.reset();
 }
 
 std::chrono::microseconds dispatcher::next_deadline() const {
@@ -101,7 +101,8 @@ void dispatcher::on(events_wait&& x) {
     known->recover();
     census_.hurry();
   }
-  if (hooks_ && hooks_->was_removed(x.place.webhook)) // The row may be newer than the last census.
+  if (settings_
+      && settings_->was_removed(x.place.webhook)) // The row may be newer than the last census.
     census_.hurry();
   with_parts(x.place.webhook, [&x](auto& known) { known.events.add(std::move(x)); });
 }
@@ -117,7 +118,7 @@ void dispatcher::on(const lease_news& x) {
 
 void dispatcher::on(const worker_request& x) {
   on(x.settings);
-  auto hook = hooks_ ? hooks_->find(x.feed) : nullptr;
+  auto hook = settings_ ? settings_->find(x.feed) : nullptr;
   auto is_seen = hook != nullptr && (!x.from->bound || hook->tenant == x.from->tenant);
   if (auto at = pulled_.find(x.feed); at != pulled_.end() && is_seen)
     return at->second.events.take(x);
@@ -142,19 +143,19 @@ void dispatcher::on(const shard_led& x) {
   });
 }
 
-void dispatcher::on(const webhooks_ptr& x) {
-  if (!take_newer(hooks_, x))
+void dispatcher::on(const settings_ptr& x) {
+  if (!take_newer(settings_, x))
     return;
-  io_.restored = hooks_->restored;
+  io_.restored = settings_->restored;
   auto forget_if_gone = [this](const auto& known) {
-    auto is_gone = hooks_->find(known.first) == nullptr;
+    auto is_gone = settings_->find(known.first) == nullptr;
     if (is_gone)
       io_.forget(known.first);
     return is_gone;
   };
   std::erase_if(posted_, forget_if_gone);
   std::erase_if(pulled_, forget_if_gone);
-  for (auto& hook : hooks_->all)
+  for (auto& hook : settings_->webhooks)
     if (hook.pull)
       pulled_.try_emplace(hook.id, hook, io_).first->second.events.follow(hook);
     else if (!hook.before_send)
@@ -166,28 +167,28 @@ void dispatcher::look_after() {
   look_at_ = io_.now.steady + limits::webhooks_looked_at_every;
   io_.expire();
   if (!std::exchange(looking_, true))
-    io_.load_latest(keys::webhooks({0}), [this](const rows* found) {
+    io_.load_latest(keys::settings({0}), [this](const rows* found) {
       looking_ = false;
       if (found == nullptr)
         return;
-      auto known = hooks_;
-      learn_webhooks(found->results[0], known, *io_.out);
+      auto known = settings_;
+      take_settings_row(found->results[0], known, *io_.out);
       if (!std::exchange(has_looked_, true)) // The node also learns that there are no settings.
         io_.out->webhooks.emplace_back(known);
     });
-  if (!hooks_)
+  if (!settings_)
     return;
-  listeners_.look_after(*hooks_);
+  listeners_.look_after(*settings_);
   for (uint8_t i = 0; i < shard_count; ++i)
-    if (io_.led[i] && copies_[i] < hooks_->version)
-      io_.command({i}, copy_webhooks{hooks_->version});
+    if (io_.led[i] && copies_[i] < settings_->version)
+      io_.command({i}, copy_webhooks{settings_->version});
 }
 
 // -- for operators --------------------------------------------------------------------------
 
 void dispatcher::on(const command& x) {
   auto& asked = std::get<ask_dispatcher>(*x.what);
-  auto hook = hooks_ ? hooks_->find(asked.id) : nullptr;
+  auto hook = settings_ ? settings_->find(asked.id) : nullptr;
   auto answer = [&](facts what) {
     io_.out->outcomes.push_back({x.ticket, ec::none, std::move(what)});
   };

@@ -57,7 +57,7 @@ private:
   void on(const rows_written& x);
   void on(const webhooks_copied& x);
   void on(const shard_led& x);
-  void on(const webhooks_ptr& x);
+  void on(const settings_ptr& x);
   void on(const command& x);
   void on(const lease_news& x);
   void on(const worker_request& x);
@@ -75,7 +75,7 @@ private:
   void test(uint64_t ticket, const webhook& hook);
 
   dispatcher_io io_;
-  webhooks_ptr hooks_;
+  settings_ptr settings_;
   std::map<webhook_id, parts<feed>> posted_;
   std::map<webhook_id, parts<pulled_feed>> pulled_;
   census census_;

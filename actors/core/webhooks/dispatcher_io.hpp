@@ -28,7 +28,7 @@ public:
   webhook_actions* out = nullptr;
 
   shard_set led;        ///< By this node.
-  time_us restored = 0; ///< As webhooks::restored.
+  time_us restored = 0; ///< As cluster_settings::restored.
   webhook_meters& meters;
 
   /// Of a shard that this node leads.

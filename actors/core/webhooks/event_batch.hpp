@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/webhook.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include <string>
 
@@ -17,7 +17,7 @@ public:
     time_us time = 0;
   };
 
-  /// One event fits whatever its size. `restored` is webhooks::restored.
+  /// One event fits whatever its size. `restored` is cluster_settings::restored.
   event_batch(time_us now, size_t most_events, size_t most_bytes, time_us restored = 0);
 
   /// `data` appends the members of its data to a text. False if the event does not fit; no later

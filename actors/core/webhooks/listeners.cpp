@@ -41,13 +41,13 @@ facts listeners::hear(const ask_dispatcher& x) {
 }
 
 /// Each question comes to the leader of shard 0, so that one knows who is gone.
-void listeners::look_after(const webhooks& all) {
+void listeners::look_after(const cluster_settings& all) {
   auto now = io_.now.steady;
   while (!requests_.empty()
          && requests_.begin()->second.since + limits::webhook_answer_within <= now)
     answer(requests_.begin()->first, 0);
   std::erase_if(heard_at_, [&](auto& x) { return !io_.led[0] || all.find(x.first) == nullptr; });
-  for (auto& hook : all.all)
+  for (auto& hook : all.webhooks)
     if (io_.led[0] && hook.url == listener_url
         && heard_at_.try_emplace(hook.id, now).first->second + limits::listener_gone_after <= now)
       io_.command({0}, change_webhook{change_webhook::verb::remove, {.id = hook.id}});

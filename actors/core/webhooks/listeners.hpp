@@ -21,7 +21,7 @@ public:
   facts hear(const ask_dispatcher& x);
 
   /// Gives up requests without an answer, and removes the webhooks of listeners that are gone.
-  void look_after(const webhooks& all);
+  void look_after(const cluster_settings& all);
 
 private:
   struct held {

@@ -27,7 +27,7 @@ screening::item screening::line::pop() {
 }
 
 const webhook* screening::hook() const noexcept {
-  return hooks_ ? hooks_->before_send() : nullptr;
+  return settings_ ? settings_->before_send() : nullptr;
 }
 
 void screening::step(conversation_id to, requests what, moment now, webhook_actions& out) {

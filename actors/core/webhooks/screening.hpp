@@ -24,8 +24,8 @@ public:
     // nop
   }
 
-  void follow(const webhooks_ptr& x) {
-    take_newer(hooks_, x);
+  void follow(const settings_ptr& x) {
+    take_newer(settings_, x);
   }
 
   /// To the room of that conversation; without one to the sender's inbox.
@@ -89,7 +89,7 @@ private:
   void pass_on(item&& x, verdict what, std::string text = {});
 
   webhook_meters& meters_;
-  webhooks_ptr hooks_;
+  settings_ptr settings_;
   moment now_;
   webhook_actions* out_ = nullptr;
   std::unordered_map<user_id, line> lines_;

@@ -10,12 +10,12 @@
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
 #include "persistence/store_check.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/backups.hpp"
 #include "schema/record.hpp"
 #include "schema/rows/effect_codec.hpp"
 #include "schema/text/utc.hpp"
-#include "schema/webhook.hpp"
 
 #include <algorithm>
 #include <set>
@@ -115,7 +115,7 @@ struct shard_loader {
   }
 
   status apply(std::vector<effect>& batch) {
-    auto of_settings = keys::webhooks({0});
+    auto of_settings = keys::settings({0});
     for (auto& change : batch)
       for (auto all = std::exchange(change, {}); auto& x : all.rows) {
         if (x.key == of_settings)
@@ -161,17 +161,17 @@ struct shard_loader {
 // -- restoring --------------------------------------------------------------------------------
 
 /// Leaves `out` null if the shard has no settings.
-status read_settings(const stored_backup& from, shard_id shard, webhooks_ptr& out) {
+status read_settings(const stored_backup& from, shard_id shard, settings_ptr& out) {
   stored_index index;
   auto done = from.target.read(shard, from.manifest.shards[shard.value].index, index);
-  auto wanted = keys::webhooks(shard);
+  auto wanted = keys::settings(shard);
   for (auto& name : index.pieces) {
     backup_piece piece;
     if (done.ok())
       done = from.target.read(shard, name, piece);
     for (auto& entry : piece.entries)
       for (auto found = decode_effects(entry).value_or(effect{}); auto& x : found.rows) {
-        if (x.key == wanted && !(out = decode_webhooks(x.value.bytes())))
+        if (x.key == wanted && !(out = decode_settings(x.value.bytes())))
           return {ec::file_damaged, "the settings in the backup are damaged"};
         if (x.key >= wanted)
           return done;
@@ -183,11 +183,11 @@ status read_settings(const stored_backup& from, shard_id shard, webhooks_ptr& ou
 /// Every founder must write the same bytes, also one that does not load shard 0.
 status new_settings(const stored_backup& from, const frame& shipped, restore_as choice,
                     frame& out) {
-  auto known = shipped.empty() ? nullptr : decode_webhooks(shipped.bytes());
+  auto known = shipped.empty() ? nullptr : decode_settings(shipped.bytes());
   if (auto read = known ? status{} : read_settings(from, {0}, known); !read.ok())
     return read;
   auto& made = from.manifest;
-  out = encode(settings_after_restore(known ? *known : webhooks{},
+  out = encode(settings_after_restore(known ? *known : cluster_settings{},
                                       {choice, made.time, std::max(made.time, made.until)}));
   return {};
 }
@@ -287,7 +287,7 @@ effect rows_of_node(const backup_manifest& manifest, const incarnation& next, sh
   result.put(keys::incarnation(), encode(next));
   for (uint8_t i = 0; i < shard_count; ++i)
     if (shards[i])
-      result.put(keys::webhooks({i}), settings);
+      result.put(keys::settings({i}), settings);
   for (auto& at : {keys::format(), keys::agreed_format()})
     result.put(at, record::encode(record::counter{manifest.format}));
   result.put(keys::deployment(), frame{manifest.deployment});

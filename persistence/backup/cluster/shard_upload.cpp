@@ -148,7 +148,7 @@ private:
   backup_target& to_;
   shard_backup& out_;
   std::string folder_;
-  key settings_ = keys::webhooks(shard_); ///< Each backup changes this row, so it is a piece alone.
+  key settings_ = keys::settings(shard_); ///< Each backup changes this row, so it is a piece alone.
   std::vector<std::string> stored_;       ///< The shard's objects in the target, sorted.
   std::vector<std::string> damaged_;      ///< The notes of its damaged files, sorted.
   shard_index index_;

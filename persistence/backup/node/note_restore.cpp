@@ -1,18 +1,19 @@
 #include "persistence/backup/node/note_restore.hpp"
 
 #include "persistence/backup/restored_state.hpp"
+#include "schema/cluster_settings.hpp"
 
 namespace parley {
 
 status note_restore(store& rows, time_us time, restore_as choice) {
   std::optional<std::string> settings;
   std::optional<std::string> own;
-  auto done = read_row(rows, keys::webhooks({0}), settings);
+  auto done = read_row(rows, keys::settings({0}), settings);
   if (done.ok())
     done = read_row(rows, keys::incarnation(), own);
   if (!done.ok())
     return done;
-  auto known = settings ? decode_webhooks(*settings) : std::make_shared<const webhooks>();
+  auto known = settings ? decode_settings(*settings) : std::make_shared<const cluster_settings>();
   auto parent = own ? decode_incarnation(*own) : incarnation{};
   if (!known || !parent)
     return {ec::storage_failed, "the settings in the backup are damaged"};
@@ -24,7 +25,7 @@ status note_restore(store& rows, time_us time, restore_as choice) {
   change.erase(keys::old_tokens_until());
   auto bytes = encode(settings_after_restore(*known, {choice, time, time, false}));
   for (uint8_t i = 0; i < shard_count; ++i)
-    change.put(keys::webhooks({i}), bytes);
+    change.put(keys::settings({i}), bytes);
   if (as_copy)
     done = end_service_tokens(rows, change);
   return done.ok() ? rows.write({&change, 1}, store::space::reserve) : done;

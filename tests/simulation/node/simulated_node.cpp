@@ -54,7 +54,7 @@ void simulated_node::start_node() {
     shard_id id{i};
     auto& at = shards_.try_emplace(id, *this, id, self).first->second;
     at.rules = rules_;
-    at.hooks = hooks_;
+    at.settings = settings_;
     at.reader = next_writer();
     own(at.reader, id);
     at.step([this](auto& shard) { shard.follow(self, epoch_); });
@@ -99,7 +99,8 @@ void simulated_node::restart(const room_rules& rules, faults what) {
 }
 
 void simulated_node::push_with(push_settings settings, provider send) {
-  hooks_ = std::make_shared<const webhooks>(webhooks{.version = 1, .push = std::move(settings)});
+  settings_ = std::make_shared<const cluster_settings>(
+    cluster_settings{.version = 1, .push = std::move(settings)});
   provider_ = std::move(send);
   crash_node();
 }
@@ -107,7 +108,8 @@ void simulated_node::push_with(push_settings settings, provider send) {
 void simulated_node::keep_events(std::string pattern) {
   webhook feed{.id = {1}, .events{std::move(pattern)}, .pull = true};
   feed.settle();
-  hooks_ = std::make_shared<const webhooks>(webhooks{.version = 1, .all{feed}});
+  settings_ =
+    std::make_shared<const cluster_settings>(cluster_settings{.version = 1, .webhooks{feed}});
   crash_node();
 }
 
@@ -227,7 +229,7 @@ void simulated_node::write_batch() {
 }
 
 void simulated_node::note_writes_fail(bool yes) {
-  if (hooks_ && shards_.begin()->second.rules.writes_fail != yes)
+  if (settings_ && shards_.begin()->second.rules.writes_fail != yes)
     for (auto& [id, x] : shards_)
       x.rules.writes_fail = yes;
 }

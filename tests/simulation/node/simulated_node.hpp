@@ -167,7 +167,7 @@ private:
 
   memory_store disk_;
   room_rules rules_{.format = record::format_version};
-  webhooks_ptr hooks_;
+  settings_ptr settings_;
   provider provider_;
   faults faults_;
   std::mt19937_64 dice_;

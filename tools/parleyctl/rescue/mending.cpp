@@ -38,12 +38,12 @@ void mend(const mending& x) {
   x.rows.flush();
 }
 
-webhooks newest_settings(const typed_rows& rows) {
-  webhooks_ptr result;
+cluster_settings newest_settings(const typed_rows& rows) {
+  settings_ptr result;
   for (uint8_t i = 0; i < shard_count; ++i)
-    if (auto copy = rows.value(keys::webhooks({i})); !copy.empty())
-      take_newer(result, decode_webhooks(copy.bytes()));
-  return result ? *result : webhooks{};
+    if (auto copy = rows.value(keys::settings({i})); !copy.empty())
+      take_newer(result, decode_settings(copy.bytes()));
+  return result ? *result : cluster_settings{};
 }
 
 } // namespace parley::ctl::rescue

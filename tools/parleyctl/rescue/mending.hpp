@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/webhook.hpp"
+#include "schema/cluster_settings.hpp"
 #include "tools/parleyctl/rescue/findings.hpp"
 #include "tools/parleyctl/rescue/typed_rows.hpp"
 
@@ -39,6 +39,6 @@ void mend_files(const mending& x);
 void mend_push_tokens(const mending& x);
 
 /// Returns the newest of the shards' copies of the settings.
-webhooks newest_settings(const typed_rows& rows);
+cluster_settings newest_settings(const typed_rows& rows);
 
 } // namespace parley::ctl::rescue

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/rescue/rescue_plan.hpp"
 
 #include "persistence/backup/restored_state.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/text/utc.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/rescue/old_nodes.hpp"
@@ -30,13 +31,13 @@ std::string source_of(const shard_plan& x) {
 /// Returns an empty text if the disk knows no schedule.
 std::string scheduled_target_of(const survivor& disk, shard_id shard) {
   std::optional<std::string> row;
-  must(read_row(*disk.rows, keys::webhooks(shard), row));
+  must(read_row(*disk.rows, keys::settings(shard), row));
   for (auto state = disk.replica_of(shard).value_or(replica_state{});
        auto& [index, change] : state.unapplied)
     for (auto& x : change.rows)
-      if (x.key == keys::webhooks(shard))
+      if (x.key == keys::settings(shard))
         row = x.value.bytes();
-  auto settings = row ? decode_webhooks(*row) : nullptr;
+  auto settings = row ? decode_settings(*row) : nullptr;
   return settings ? settings->operations.schedule.target : "";
 }
 

@@ -1,5 +1,6 @@
 #include "tools/parleyctl/setup/apply_job.hpp"
 
+#include "schema/cluster_settings.hpp"
 #include "schema/text/base64.hpp"
 #include "tools/parleyctl/setup/plan.hpp"
 #include "tools/text/printable.hpp"
@@ -11,7 +12,7 @@ namespace parley::ctl::setup {
 
 namespace {
 
-webhooks settings_at_node(plan& of) {
+cluster_settings settings_at_node(plan& of) {
   auto said = of.node.try_asking(admin::give_command{admin::every_shard{}, show_setup{}});
   if (said.code == ec::malformed || said.code == ec::unsupported)
     throw command_failed{failed, "apply needs disk format 12 on all nodes"};
@@ -19,7 +20,7 @@ webhooks settings_at_node(plan& of) {
   if (found == nullptr)
     throw command_failed{said.status,
                          said.code == ec::forbidden ? "apply needs admin.key" : said.text};
-  auto result = decode_webhooks(from_base64(text_in(*found, "settings")));
+  auto result = decode_settings(from_base64(text_in(*found, "settings")));
   if (!result)
     throw command_failed{failed, "the node's settings cannot be read"};
   return *result;

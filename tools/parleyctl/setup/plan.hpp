@@ -1,6 +1,6 @@
 #pragma once
 
-#include "schema/webhook.hpp"
+#include "schema/cluster_settings.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/setup/apply_job.hpp"
@@ -36,7 +36,7 @@ struct plan {
   patient_connection node{how};
 
   /// The node's settings after the steps so far. Stored secrets are hashes (show_setup).
-  webhooks settings{};
+  cluster_settings settings{};
 
   std::vector<step> steps{};
 

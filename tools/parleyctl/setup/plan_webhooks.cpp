@@ -3,6 +3,7 @@
 #include "actors/core/settings/webhook_changes.hpp"
 #include "actors/core/webhooks/webhook_check.hpp"
 #include "actors/webhooks/http_client.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/webhooks.hpp"
 #include "schema/text/base64.hpp"
@@ -149,10 +150,10 @@ bool is_wanted(const std::vector<wanted_webhook>& all, webhook_id id) {
   return std::ranges::count(all, id, &wanted_webhook::known) != 0;
 }
 
-void find_known(std::vector<wanted_webhook>& all, const webhooks& known) {
+void find_known(std::vector<wanted_webhook>& all, const cluster_settings& known) {
   for (auto is_same : {has_same_name, has_same_job})
     for (auto& x : all)
-      for (auto& now : known.all)
+      for (auto& now : known.webhooks)
         if (!x.known && !is_wanted(all, now.id) && now.pull == x.addition.values.pull
             && now.before_send == x.addition.values.before_send && is_same(x.addition, now))
           x.known = now.id;
@@ -161,7 +162,7 @@ void find_known(std::vector<wanted_webhook>& all, const webhooks& known) {
 // -- planning -------------------------------------------------------------------------------------
 
 void plan_extra_webhooks(const std::vector<wanted_webhook>& wanted, plan& out) {
-  std::erase_if(out.settings.all, [&](const webhook& x) {
+  std::erase_if(out.settings.webhooks, [&](const webhook& x) {
     auto remove = [&out, id = x.id] {
       out.ask_every_shard(change_webhook{change_webhook::verb::remove, {.id = id}});
     };

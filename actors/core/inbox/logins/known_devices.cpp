@@ -94,7 +94,7 @@ effect known_devices::forget(const std::vector<device_id>& which) {
 }
 
 void known_devices::tell_webhooks(event_type type, const record::device& x) {
-  if (state_.hooks && !is_temporary(x.id))
+  if (state_.settings && !is_temporary(x.id))
     io_.tell_webhooks(type,
                       {{"device", in_hex(x.id)}, {"kind", name_of(x.kind)}, {"label", x.label}});
 }

@@ -11,7 +11,7 @@ void dispatcher_requests::execute(uint64_t ticket, const ask_dispatcher& x) {
   settings_.when_known(x.id, [this, ticket, x](ec code) {
     if (code != ec::none)
       return state_.out->outcomes.push_back({ticket, code});
-    state_.out->webhooks.emplace_back(state_.hooks);
+    state_.out->webhooks.emplace_back(state_.settings);
     state_.out->webhooks.emplace_back(command{ticket, x});
   });
 }
@@ -20,7 +20,7 @@ void dispatcher_requests::execute(uint64_t ticket, const dead_letters& x) {
   settings_.when_known(x.id, [this, ticket, x](ec code) {
     if (code != ec::none)
       state_.out->outcomes.push_back({ticket, code});
-    else if (!state_.hooks || state_.hooks->find(x.id) == nullptr)
+    else if (!state_.settings || state_.settings->find(x.id) == nullptr)
       state_.out->outcomes.push_back({ticket, ec::no_request});
     else
       read_letters(ticket, x);
@@ -36,7 +36,7 @@ void dispatcher_requests::read_letters(uint64_t ticket, const dead_letters& x) {
       if (!letter)
         continue;
       letters->push_back({"id",
-                          event_id(at.source, at.number, letter->time, state_.hooks->restored),
+                          event_id(at.source, at.number, letter->time, state_.settings->restored),
                           {{"refused", fact::moment{letter->refused}},
                            {"type", name_of(letter->type)},
                            {"status", letter->status}}});
@@ -80,7 +80,7 @@ void dispatcher_requests::pass_on(const waiting_request& x, webhook_id feed,
     if (code != ec::none)
       return io_.refuse(x, code);
     state_.out->webhooks.emplace_back(
-      worker_request{x.from, x.what.number, feed, what, state_.hooks});
+      worker_request{x.from, x.what.number, feed, what, state_.settings});
   });
 }
 

@@ -7,8 +7,8 @@ namespace parley::core {
 
 void settings_commands::load(const std::vector<row>& found) {
   settings_.load(found);
-  if (take_newer(state_.hooks, settings_.current()))
-    state_.out->webhooks.emplace_back(state_.hooks);
+  if (take_newer(state_.settings, settings_.current()))
+    state_.out->webhooks.emplace_back(state_.settings);
 }
 
 /// The node follows the settings before the operator is told that they hold.
@@ -21,7 +21,7 @@ void settings_commands::commit(uint64_t ticket, effect change, outcome result) {
   });
 }
 
-void settings_commands::announce(const webhooks_ptr& kept) {
+void settings_commands::announce(const settings_ptr& kept) {
   state_.out->webhooks.emplace_back(kept);
   state_.out->webhooks.emplace_back(webhooks_copied{shard_of(state_.id), version_of(kept)});
 }
@@ -64,17 +64,17 @@ void settings_commands::execute(uint64_t ticket, const copy_webhooks& x) {
   if (version_of(settings_.current()) >= x.version)
     return commit(ticket, {}, {});
   state_.use();
-  io_.load_latest(keys::webhooks({0}), [this, ticket](const rows& found) {
+  io_.load_latest(keys::settings({0}), [this, ticket](const rows& found) {
     effect change;
     for (auto& original : found.results[0])
-      settings_.copy(decode_webhooks(original.value.bytes()), change);
+      settings_.copy(decode_settings(original.value.bytes()), change);
     commit(ticket, std::move(change), {});
   });
 }
 
 void settings_commands::when_known(webhook_id id, std::function<void(ec)> then) {
   state_.use();
-  if (id <= (state_.hooks ? state_.hooks->last_id : webhook_id{}))
+  if (id <= (state_.settings ? state_.settings->last_id : webhook_id{}))
     return then(ec::none);
   io_.learn_settings(std::move(then));
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
-#include "actors/core/settings/cluster_settings.hpp"
 #include "actors/core/settings/rights_changes.hpp"
+#include "actors/core/settings/settings_row.hpp"
 
 #include <functional>
 
@@ -20,7 +20,7 @@ public:
   void load(const std::vector<row>& found);
 
   template <class Change>
-    requires requires(cluster_settings y, Change x, effect z) { y.decide(x, time_us{}, z); }
+    requires requires(settings_row y, Change x, effect z) { y.decide(x, time_us{}, z); }
   void execute(uint64_t ticket, const Change& x) {
     effect change;
     auto result = settings_.decide(x, state_.now.wall, change);
@@ -47,12 +47,12 @@ public:
 
 private:
   void change_rights(const waiting_request& x, const std::function<ec(rights_settings&)>& apply);
-  void announce(const webhooks_ptr& kept);
+  void announce(const settings_ptr& kept);
   void commit(uint64_t ticket, effect change, outcome result);
 
   inbox_state& state_;
   inbox_io& io_;
-  cluster_settings settings_;
+  settings_row settings_;
 };
 
 } // namespace parley::core

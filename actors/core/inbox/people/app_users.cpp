@@ -64,7 +64,7 @@ bool app_users::has_person(const waiting_request& x, std::string_view name,
 }
 
 bool app_users::has_profile(std::string_view name) const {
-  return name.empty() || (state_.hooks && find_named(state_.hooks->rights.profiles, name));
+  return name.empty() || (state_.settings && find_named(state_.settings->rights.profiles, name));
 }
 
 void app_users::decide(const waiting_request& x, const wire::put_user& body) {

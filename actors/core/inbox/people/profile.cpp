@@ -21,8 +21,9 @@ void profile::decide(const waiting_request& x, const wire::set_profile& body) {
   if (!state_.account)
     return io_.refuse(x, ec::wrong_credentials);
   auto is_news = body.shown.display_name != state_.account->profile.display_name;
-  if (auto code =
-        state_.hooks && is_news ? verdict_on(*state_.hooks, *x.from, {}, x.what.body) : ec::none;
+  if (auto code = state_.settings && is_news
+                    ? verdict_on(*state_.settings, *x.from, {}, x.what.body)
+                    : ec::none;
       code != ec::none)
     return io_.refuse(x, {code, x.from->refusal});
   auto words = is_news && !x.from->is_service() ? state_.tenant_policy.words() : nullptr;

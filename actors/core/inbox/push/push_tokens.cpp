@@ -84,8 +84,8 @@ void push_tokens::show(const waiting_request& x) {
   auto& hours = row_.quiet_hours;
   wire::push_state result{{}, {hours.from, hours.to, hours.zone}};
   auto own = std::ranges::find(row_.devices, x.from->device, &record::push_device::id);
-  for (size_t i = 0; state_.hooks && i < state_.hooks->push.apps.size(); ++i) {
-    auto& app = state_.hooks->push.apps[i];
+  for (size_t i = 0; state_.settings && i < state_.settings->push.apps.size(); ++i) {
+    auto& app = state_.settings->push.apps[i];
     result.apps.push_back(
       {app.name, app.provider, app.public_key,
        own != row_.devices.end()
@@ -166,7 +166,7 @@ bool push_tokens::any() const noexcept {
 }
 
 const push_app* push_tokens::app_named(std::string_view name) const {
-  return state_.hooks ? state_.hooks->push.find(name) : nullptr;
+  return state_.settings ? state_.settings->push.find(name) : nullptr;
 }
 
 std::string_view push_tokens::why_unused(const record::push_token& x) const {

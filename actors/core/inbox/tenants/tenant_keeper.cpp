@@ -122,7 +122,8 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_words& body
   io_.learn_settings([this, x, body](ec code) {
     if (code != ec::none)
       io_.refuse(x, code);
-    else if (state_.hooks && find_named(state_.hooks->rights.room_types, body.type) != nullptr)
+    else if (state_.settings
+             && find_named(state_.settings->rights.room_types, body.type) != nullptr)
       put_words(x, body);
     else
       io_.refuse(x, no_such_type(body.type));

@@ -21,7 +21,7 @@ void absentees::load(const wire::message& last) {
 }
 
 bool absentees::is_wanted() const noexcept {
-  return room_.rules.notices || (room_.hooks && room_.hooks->wants(event_type::user_away));
+  return room_.rules.notices || (room_.settings && room_.settings->wants(event_type::user_away));
 }
 
 void absentees::forget(user_id user) {

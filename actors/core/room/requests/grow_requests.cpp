@@ -282,7 +282,7 @@ void grow_requests::decide(const waiting_request& x, const wire::stop_growing& b
 
 /// Whether a word list or the before-send hook judges this writer's texts. Pieces would get past.
 bool grow_requests::is_screened(const origin& from) const {
-  auto hook = room_.hooks ? room_.hooks->before_send() : nullptr;
+  auto hook = room_.settings ? room_.settings->before_send() : nullptr;
   return room_.judges(from)
          || (hook != nullptr && question_for(*hook, from, room_.id, wire::send{}));
 }

@@ -139,7 +139,7 @@ bool send_requests::create_direct(const waiting_request& x, const wire::send& bo
     return false;
   }
   auto to = admit_direct(x, body.user);
-  if (!to || ((room_.hooks || room_.has_words()) && !passes_hook(x, body)))
+  if (!to || ((room_.settings || room_.has_words()) && !passes_hook(x, body)))
     return false;
   make_direct(room_, log_, *x.from, *to,
               is_welcome(*x.from, to->first) ? waiting::none : waiting::addressee);

@@ -8,7 +8,7 @@
 namespace parley::core {
 
 time_us push_notes::delay() const noexcept {
-  return time_us{room_.hooks->push.delay_ms} * 1000;
+  return time_us{room_.settings->push.delay_ms} * 1000;
 }
 
 void push_notes::note_message(const origin& from, const wire::content& x) {

@@ -49,7 +49,7 @@ public:
 
 private:
   bool is_wanted() const noexcept {
-    return room_.hooks && room_.hooks->push.is_on();
+    return room_.settings && room_.settings->push.is_on();
   }
 
   bool is_crowded() const noexcept {

@@ -95,13 +95,13 @@ void room_log::reorder() {
 }
 
 void room_log::tell_webhooks(event_type type, facts what, user_id about) {
-  if (!room_.hooks)
+  if (!room_.settings)
     return;
   auto time = static_cast<time_us>(next_version(0));
   auto source = source_of_reports(room_.id);
   auto bytes = encode(stored_event{type, time, std::move(what)});
   auto tags = room_.conversation ? room_.conversation->tags : std::vector<std::string>{};
-  for (auto& hook : room_.hooks->all)
+  for (auto& hook : room_.settings->webhooks)
     if (hook.wants(type) && hook.covers(room_.id) && hook.covers_tenant(room_.tenant)
         && hook.covers_tags(tags) && (about ? hook.covers(about) : hook.user_ids.empty())) {
       rows().put(keys::person_event(source, hook.id, time), bytes);

@@ -22,7 +22,7 @@ struct inbox_on_disk {
   moment now{1'700'000'000'000'000, std::chrono::hours{1}};
   file_rules rules;
   login_rules logins;
-  webhooks_ptr hooks;
+  settings_ptr settings;
   std::unique_ptr<core::inbox> inbox;
   uint64_t lives = 0;
   uint64_t numbers = 0; ///< Of requests.
@@ -47,7 +47,7 @@ struct inbox_on_disk {
     inbox = std::make_unique<core::inbox>(ada, writer_id{++lives}, 1);
     inbox->allow_files(rules);
     inbox->rule_logins(logins);
-    inbox->follow(hooks);
+    inbox->follow(settings);
     actions out;
     inbox->start(now, out);
     carry(std::move(out));

@@ -29,7 +29,8 @@ struct fixture : with_clocks<devices_on_disk> {
                         {.name = "plain"},
                         {.name = "android", .provider = wire::push_provider::fcm},
                         {.name = "web", .provider = wire::push_provider::web}}};
-    hooks = std::make_shared<const webhooks>(webhooks{.version = 1, .push = std::move(apps)});
+    settings = std::make_shared<const cluster_settings>(
+      cluster_settings{.version = 1, .push = std::move(apps)});
     restart();
     BOOST_REQUIRE(asks(phone, wire::set_push{"ios", "0A1B"}) == ec::none);
   }

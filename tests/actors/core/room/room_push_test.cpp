@@ -22,7 +22,8 @@ struct fixture : with_clocks<room_on_disk> {
   }
 
   void turn_on() {
-    room->follow(std::make_shared<const webhooks>(webhooks{.version = 1, .push = {{{"ios"}}}}));
+    room->follow(std::make_shared<const cluster_settings>(
+      cluster_settings{.version = 1, .push = {{{"ios"}}}}));
     outbox.clear();
   }
 

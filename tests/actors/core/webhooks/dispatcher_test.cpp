@@ -315,9 +315,9 @@ BOOST_FIXTURE_TEST_CASE(a_listener_that_is_gone_loses_its_webhook, world) {
     dispatch(dispatcher_event{command{1, ask_dispatcher{ask_dispatcher::verb::listen, {1}}}});
     pass(1s, 1s);
   }
-  BOOST_TEST(live->hooks->all.size() == 1u);
+  BOOST_TEST(live->settings->webhooks.size() == 1u);
   pass(limits::listener_gone_after + 1s, 1s);
-  BOOST_TEST(live->hooks->all.empty());
+  BOOST_TEST(live->settings->webhooks.empty());
 }
 
 BOOST_FIXTURE_TEST_CASE(a_room_lets_nothing_past_a_before_send_hook_that_its_node_lacks, world) {
@@ -328,7 +328,7 @@ BOOST_FIXTURE_TEST_CASE(a_room_lets_nothing_past_a_before_send_hook_that_its_nod
   write(1);
   run();
   BOOST_TEST(acknowledged.empty());
-  BOOST_TEST(live->hooks->before_send() != nullptr);
+  BOOST_TEST(live->settings->before_send() != nullptr);
 }
 
 BOOST_FIXTURE_TEST_CASE(no_message_of_a_person_grows_past_a_before_send_hook, world) {

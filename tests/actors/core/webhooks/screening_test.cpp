@@ -31,7 +31,8 @@ struct gate {
   void set(webhook hook) {
     hook.before_send = true;
     hook.timeout_ms = 1000;
-    core.follow(std::make_shared<const webhooks>(webhooks{++versions, {1}, {std::move(hook)}}));
+    core.follow(std::make_shared<const cluster_settings>(
+      cluster_settings{++versions, {1}, {std::move(hook)}}));
   }
 
   origin_ptr say(const std::string& who,

@@ -34,7 +34,7 @@ struct webhook_world {
     }
 
     core::dispatcher dispatcher;
-    webhooks_ptr hooks;
+    settings_ptr settings;
     std::map<conversation_id, core::room> rooms;
     std::map<user_id, core::inbox> inboxes;
     std::deque<job> disk, residents, events, receiver;
@@ -104,9 +104,9 @@ struct webhook_world {
     live->residents.emplace_back([this, id, x] {
       auto [at, fresh] = all_of(id).try_emplace(id, id, writer_id{++numbers}, 1);
       actions out;
-      at->second.follow(live->hooks);
+      at->second.follow(live->settings);
       if (fresh) {
-        at->second.read_webhooks();
+        at->second.read_settings();
         at->second.start(now, out);
       }
       at->second.step(x, now, out);
@@ -145,8 +145,8 @@ struct webhook_world {
       else
         give(x.to, x.what);
     for (auto& x : out.webhooks) {
-      if (auto newer = std::get_if<webhooks_ptr>(&x))
-        take_newer(live->hooks, *newer);
+      if (auto newer = std::get_if<settings_ptr>(&x))
+        take_newer(live->settings, *newer);
       if (!loses_announcements || !is_announcement(x))
         dispatch(x);
     }
@@ -203,7 +203,7 @@ struct webhook_world {
     run();
     BOOST_REQUIRE(last_outcome.code == ec::none);
     for (uint8_t i = 0; i < shard_count; ++i)
-      give(nobody_in({i}), inbox_event{command{1, copy_webhooks{live->hooks->version}}});
+      give(nobody_in({i}), inbox_event{command{1, copy_webhooks{live->settings->version}}});
     run();
   }
 

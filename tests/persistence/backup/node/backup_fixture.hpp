@@ -88,7 +88,7 @@ struct backup_fixture {
   /// those behind.
   static std::array<key_range, 2> rows_of(uint8_t shard) {
     auto all = keys::everything({shard});
-    auto note = keys::with_prefix(keys::webhooks({shard}));
+    auto note = keys::with_prefix(keys::settings({shard}));
     return {{{all.from, note.from}, {note.to, all.to}}};
   }
 

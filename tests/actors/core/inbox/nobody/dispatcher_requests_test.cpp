@@ -38,9 +38,9 @@ struct feeds : testing::webhook_world {
 
 BOOST_FIXTURE_TEST_CASE(a_feed_exists_before_a_new_dispatcher_has_read_the_settings, feeds) {
   change(add_feed);
-  auto settings = live->hooks;
+  auto settings = live->settings;
   crash();
-  live->hooks = settings; // A node reads them from a replica at its start.
+  live->settings = settings; // A node reads them from a replica at its start.
   BOOST_TEST(pull(1) == ec::none);
   BOOST_TEST(pull(2) == ec::no_request);
 }

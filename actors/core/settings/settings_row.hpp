@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/cluster_settings.hpp"
 #include "schema/command.hpp"
 #include "schema/rows/effect.hpp"
 
@@ -7,21 +8,20 @@
 
 namespace parley::core {
 
-/// One shard's row of the cluster's settings: webhooks, push apps, operators' keys, the schedule
-/// of backups, room types and profiles of rights. Shard 0 has the original and decides changes; all
+/// One shard's row of the cluster's settings. Shard 0 has the original and decides changes; all
 /// other shards keep a copy. So whichever node leads a shard finds the settings among that shard's
 /// own rows.
 ///
-/// The row's type is `webhooks`, after its first use. Each method that changes the row puts it into
+/// Each method that changes the row puts it into
 /// `change`, and the caller answers when that is durable.
-class cluster_settings {
+class settings_row {
 public:
-  explicit cluster_settings(shard_id shard) : shard_(shard) {
+  explicit settings_row(shard_id shard) : shard_(shard) {
     // nop
   }
 
   /// Returns the settings as the row has them, or will have. Null if there never were any.
-  const webhooks_ptr& current() const noexcept {
+  const settings_ptr& current() const noexcept {
     return current_;
   }
 
@@ -29,7 +29,7 @@ public:
   void load(const std::vector<row>& found);
 
   /// Takes the settings of shard 0 if they are newer.
-  void copy(const webhooks_ptr& original, effect& change);
+  void copy(const settings_ptr& original, effect& change);
 
   // Only shard 0 gets these. The last fact of a change's outcome is the new version.
   outcome decide(const change_webhook& x, time_us now, effect& change);
@@ -48,7 +48,7 @@ private:
   outcome revise(effect& change, Apply apply);
 
   shard_id shard_;
-  webhooks_ptr current_;
+  settings_ptr current_;
 };
 
 } // namespace parley::core

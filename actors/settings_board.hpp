@@ -1,7 +1,7 @@
 #pragma once
 
+#include "schema/cluster_settings.hpp"
 #include "schema/limits/webhooks.hpp"
-#include "schema/webhook.hpp"
 
 #include <array>
 #include <atomic>
@@ -11,7 +11,7 @@ namespace parley {
 
 /// The newest webhooks that anybody on this node has seen, and how far behind its dispatcher is.
 /// Safe to share.
-class webhook_board {
+class settings_board {
 public:
   /// Cheap: rooms look at it at every step.
   uint64_t version() const noexcept {
@@ -22,7 +22,7 @@ public:
     return has_before_send_.load(std::memory_order_relaxed);
   }
 
-  webhooks_ptr get() const {
+  settings_ptr get() const {
     std::lock_guard guard{mutex_};
     return known_;
   }
@@ -34,7 +34,7 @@ public:
   }
 
   /// Takes settings that were read from a current copy; null if that has none.
-  void offer(const webhooks_ptr& x) {
+  void offer(const settings_ptr& x) {
     std::lock_guard guard{mutex_};
     if (take_newer(known_, x)) {
       has_before_send_ = x->before_send() != nullptr;
@@ -67,7 +67,7 @@ public:
 
 private:
   mutable std::mutex mutex_;
-  webhooks_ptr known_;
+  settings_ptr known_;
   std::atomic<uint64_t> version_{0};
   std::atomic<bool> has_before_send_{false};
   std::atomic<bool> is_known_{false};
