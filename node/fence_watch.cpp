@@ -54,7 +54,7 @@ void fence_watch::watch(const std::stop_token& stop) {
     if (!self || !settings || !dir_->is_leader_of({0}))
       continue;
     auto& state = settings->operations.takeover;
-    if (state.asked && state.done == 0 && (state.failure.empty() || clock::now() >= take_over_at)) {
+    if (state.is_under_way() && (state.failure.empty() || clock::now() >= take_over_at)) {
       take_over(*self, stop);
       take_over_at = clock::now() + limits::fence_looked_for_every;
     }

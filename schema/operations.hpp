@@ -73,6 +73,10 @@ struct takeover {
   std::vector<std::string> paused_apps{};
   backup_plan paused_schedule{};
 
+  bool is_under_way() const noexcept {
+    return asked && done == 0;
+  }
+
   friend bool operator==(const takeover&, const takeover&) = default;
 };
 

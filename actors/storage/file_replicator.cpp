@@ -62,10 +62,7 @@ void file_replicator_state::start_threads() {
   auto own_standing = [dir = dir_] {
     return dir->settings_known().ok() ? dir->standing() : std::nullopt;
   };
-  auto is_taking_over = [dir = dir_] {
-    auto state = dir->operations().takeover;
-    return state.asked && state.done == 0;
-  };
+  auto is_taking_over = [dir = dir_] { return dir->operations().takeover.is_under_way(); };
   core::bucket_work work{*bucket_, *files_, *rows_, own_standing, is_taking_over};
   auto run = [work, to = file_replicator_actor{self}](bucket_job x) {
     work.run(x);
