@@ -556,6 +556,8 @@ struct Mailing {
     repeated @4 :Bool $optional;
     # The request was a repeat, and the message had been stored before.
     code @5 :Client.ErrorCode $optional;
+    reason @6 :Text $optional;
+    # The refusal in English words.
   }
 }
 

@@ -144,7 +144,8 @@ class Ids(App):
     def test_the_result_for_a_receiver_names_the_id_as_written(self) -> None:
         ada = self.user()
         results = self.does(self.key, "POST messages", {"to": [ada.id, "id:none"], "text": "hi"})
-        self.assertEqual(results["results"][1], {"to": "id:none", "code": "unknown_user"})
+        self.assertEqual(results["results"][1],
+                         {"to": "id:none", "code": "unknown_user", "reason": "no such user"})
 
     def test_only_an_id_creates_the_account_of_a_derived_name(self) -> None:
         marked = f"id:{unique('later')}"

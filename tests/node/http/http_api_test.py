@@ -246,7 +246,8 @@ class HttpApiTest(unittest.TestCase):
         said = self.node.ask("POST", "/v1/messages", {"to": ["@bob", "@nobody"], "text": "hi"},
                              self.ada).json["results"]
         self.assertIn("seq", said[0])
-        self.assertEqual(said[1], {"to": "@nobody", "code": "unknown_user"})
+        self.assertEqual(said[1], {"to": "@nobody", "code": "unknown_user",
+                                   "reason": "no such user"})
 
     def test_a_field_of_another_type_is_refused(self) -> None:
         for method, path, body in (

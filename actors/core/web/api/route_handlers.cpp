@@ -91,7 +91,7 @@ void mail_next(http_call& x, const std::shared_ptr<mailing>& all) {
     auto& result = all->results[i];
     result = {{"to", x.as_written(all->to[i].get<std::string>())}};
     if (auto refused = std::get_if<wire::error>(&said))
-      result["code"] = name_of(refused->code);
+      result.update({{"code", name_of(refused->code)}, {"reason", refused->text}});
     else
       result.update(wire::to_json(said).value);
     if (++all->answered == all->to.size())
