@@ -91,7 +91,11 @@ void file_replicator::on(put_piece&& x) {
     return out_->answer(x.from, wire::file_state{mine.length, false});
   if (x.unnamed)
     return name(key, std::move(x));
-  mine.askers.assign(1, {x.from, x.user}); // Whoever asked before has given up.
+  if (mine.askers.size() >= limits::uploads_per_user) { // The oldest has probably given up.
+    out_->answer(mine.askers.front(), wire::make_error(ec::retry));
+    mine.askers.erase(mine.askers.begin());
+  }
+  mine.askers.push_back({x.from, x.user});
   go_on(key, mine);
 }
 
@@ -100,7 +104,8 @@ void file_replicator::name(const upload_key& key, put_piece&& x) {
   uploads_.erase(key);
   if (auto named = files_.rename(key, {key.user, *x.found}); !named.ok())
     return out_->answer(x.from, wire::make_error(named.code));
-  uploads_.erase({key.user, *x.found});
+  if (auto same_file = uploads_.extract({key.user, *x.found}))
+    open(same_file.key(), shard_of(x.user)).askers = std::move(same_file.mapped().askers);
   on(put_piece{x.from, x.user, *x.found, x.found->size, {}, {}});
 }
 

@@ -38,6 +38,20 @@ class TwoPeople(unittest.TestCase):
 class FilesTest(TwoPeople):
     """Those of messages."""
 
+    def test_simultaneous_uploads_of_one_file_both_succeed(self) -> None:
+        for size in (3_000_000, 20) * 3:
+            content = secrets.token_bytes(size)
+            fields = {"Authorization": f"Bearer {self.ada}", "Content-Length": str(size)}
+            both = [http.client.HTTPConnection("127.0.0.1", self.node.port, timeout=PATIENCE)
+                    for _ in range(2)]
+            for x in both:
+                self.addCleanup(x.close)
+                x.request("POST", "/v1/files", content[:-1], fields)
+            self.upload(content[1:])  # Meanwhile, the node reads what both have sent.
+            for x in both:
+                x.send(content[-1:])
+            self.assertEqual([x.getresponse().status for x in both], [201, 201])
+
     def test_files_go_up_and_down(self) -> None:
         content = bytes(range(256)) * 2000
         up = self.node.ask("PUT", "/v1/files", content, self.ada)
