@@ -22,6 +22,8 @@ foreach(NAME conversations rich sealed)
 endforeach()
 web_test(push_stand_ins_test test/push/stand_ins.test.ts LABEL pure)
 
+web_test(access_matrix_test ../tests/node/access/access_matrix.test.ts)
+
 # The conformance suite: tests/clients/test/cpp.test.ts is conformance_cpp_test.
 set(CLIENTS ${CMAKE_SOURCE_DIR}/tests/clients)
 add_executable(client-adapter ${CLIENTS}/adapters/cpp/adapter.cpp)

@@ -26,6 +26,7 @@ for kind; do
       web/openapi/test/generate.sh || status=1 # The tours in web/openapi import generated clients.
       web/test/check.sh || status=1
       tests/clients/check.sh || status=1
+      tests/clients/check.sh tests/node/access || status=1
       ;;
     python_sdk) tools/sdk/check.sh python || status=1 ;;
     kotlin) tools/sdk/check.sh kotlin || status=1 ;;

@@ -31,8 +31,8 @@ export function startJwtFixture(): Promise<DevNode> {
   return startNode({ options: ["--user-rate", "0", "--jwt-algorithm", "HS256", "--jwt-key", fixtureKeyFile] });
 }
 
-export function jwtOf(sub: string): string {
-  const claims = [{ alg: "HS256", typ: "JWT" }, { sub, exp: Math.floor(Date.now() / 1000) + 86_400 }]
+export function jwtOf(sub: string, more: object = {}): string {
+  const claims = [{ alg: "HS256", typ: "JWT" }, { sub, exp: Math.floor(Date.now() / 1000) + 86_400, ...more }]
     .map(part => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
   return `${claims}.${createHmac("sha256", secret).update(claims).digest("base64url")}`;
 }

@@ -1,0 +1,148 @@
+// The users, rooms and messages that one caller's requests name. Each is created when a request first needs it.
+
+import { createHash } from "node:crypto";
+
+import type { Deployment } from "./deployment.js";
+import { HttpClient, type Credential } from "./http_client.js";
+import type { Fields } from "./outcome.js";
+import { SocketClient } from "./socket_client.js";
+import { allScopes, bearerOf, boundScopes, memoized, password, unique } from "./values.js";
+import type { Encoding } from "./wires.js";
+
+export interface User {
+  id: string;
+  name: string;
+}
+
+/** The caller's account, as the scene's rooms see it. */
+export type Role = "owner" | "admin" | "member" | "former" | "stranger" | "backend" | "bound" | "service";
+
+const picture = Buffer.from("89504e470d0a1a0a00000000", "hex");
+const sha256 = createHash("sha256").update(picture).digest("hex");
+
+export class Scene {
+  readonly #clients: { close(): void }[] = [];
+  readonly #service = unique("shop");
+
+  /** `tenant` is empty for none. `settings` are those of the caller's account, if it is a member. */
+  constructor(readonly deployment: Deployment, readonly tenant: string, readonly role: Role,
+    readonly settings: Fields = {}) {}
+
+  http(credential: Credential): HttpClient {
+    const client = new HttpClient(this.deployment.node.port, credential);
+    this.#clients.push(client);
+    return client;
+  }
+
+  async socket(encoding: Encoding = "json"): Promise<SocketClient> {
+    const client = await SocketClient.open(this.deployment.node.port, encoding);
+    this.#clients.push(client);
+    return client;
+  }
+
+  close(): void {
+    this.#clients.forEach(x => x.close());
+  }
+
+  /** All unbound keys of a scene belong to one service, so they differ only in their scopes. */
+  async key(scopes: string[]): Promise<Credential> {
+    return { bearer: await this.deployment.addKey(this.#service, scopes), tenant: this.tenant };
+  }
+
+  readonly fullKey = memoized(() => this.key(allScopes));
+  readonly backend = memoized(async () => (await this.socket()).logIn(await this.fullKey()));
+
+  async manage<T>(request: string, fields: Fields): Promise<T> {
+    return (await this.backend()).must<T>(request, fields);
+  }
+
+  async newUser(settings: Fields = {}): Promise<User> {
+    const [id, fields] = [unique("user"), { rights: "everything", directory: "staff", ...settings }];
+    const changes = Object.fromEntries(Object.keys(fields).map(x => [x, true]));
+    return { id, name: (await this.manage<User>("put_user", { id, ...fields, changes })).name };
+  }
+
+  readonly owner = memoized(() => this.newUser());
+  /** A member on whom requests act. */
+  readonly peer = memoized(() => this.newUser());
+  /** The caller, unless that is the owner or a service. */
+  readonly user = memoized(() => this.newUser(this.settings));
+
+  readonly #withPassword = new Set<User>();
+
+  /** This ends the user's logins, so it must come first. */
+  readonly setPassword = memoized(async (user: User) => {
+    await this.deployment.operate(`POST /v1/users/@${user.name}/reset-password`, { password });
+    this.#withPassword.add(user);
+  });
+
+  async newDevice(user: User): Promise<Credential> {
+    const { token } = await (this.#withPassword.has(user)
+      ? this.http({}).must<{ token: string }>("POST /v1/sessions", { name: user.name, password })
+      : this.manage<{ token: string }>("import_account", { id: user.id }));
+    return { bearer: bearerOf({ name: user.name, token }) };
+  }
+
+  /** A connection on which the backend acts for the user. */
+  readonly as = memoized(async ({ name }: User) =>
+    (await this.socket()).logIn({ ...await this.fullKey(), actFor: name }));
+
+  async asOwner<T>(request: string, fields: Fields): Promise<T> {
+    return (await this.as(await this.owner())).must<T>(request, fields);
+  }
+
+  get #hasJoined(): boolean {
+    return ["admin", "member", "former"].includes(this.role);
+  }
+
+  readonly boundKey = memoized(async () => ({
+    bearer: await this.deployment.addKey(unique("office"), boundScopes, this.tenant),
+  }));
+
+  get serviceToken(): Credential {
+    return { bearer: `service~${this.deployment.secret("service.token")}`, tenant: this.tenant };
+  }
+
+  /** Writes in the name of the caller's account, or of the owner if that account cannot write in the rooms. */
+  readonly author = memoized(async () => {
+    if (this.role === "bound" || this.role === "service")
+      return (await this.socket()).logIn(this.role === "bound" ? await this.boundKey() : this.serviceToken);
+    return this.role === "backend" ? this.backend() : this.as(await (this.#hasJoined ? this.user() : this.owner()));
+  });
+
+  /** Creates a room of the owner, and returns the result of `fill`. A former member leaves after `fill`. */
+  async newRoom<T>(fill: (room: string) => T | Promise<T>, settings: Fields = {}): Promise<T> {
+    const members = this.#hasJoined ? [(await this.user()).name] : [];
+    const { room } = await this.asOwner<{ room: string }>("create_room",
+      { title: "club", members: [(await this.peer()).name, ...members], ...settings });
+    if (this.role === "admin")
+      await this.manage("change_members", { room, members, role: "admin" });
+    const result = await fill(room);
+    if (this.role === "former")
+      await (await this.author()).must("leave", { room });
+    return result;
+  }
+
+  /** An upload of the owner. */
+  readonly picture = memoized(async () => {
+    await this.asOwner("put_file", { sha256, size: picture.length, data: picture.toString("hex") });
+    return { name: "a.png", type: "image/png", sha256, size: picture.length };
+  });
+
+  /** The room for requests that leave it usable. The owner has sent a file at `seq`, and a poll. */
+  readonly shared = memoized(() => this.newRoom(async room => {
+    const send = async (content: Fields) => (await this.asOwner<{ seq: number }>("send", { to: room, ...content })).seq;
+    const seq = await send({ file: await this.picture() });
+    const poll = await send({ text: "lunch", poll: { options: ["yes", "no"] } });
+    await send({ text: "reply", thread: seq });
+    return { room, seq, poll };
+  }));
+
+  /** The owner's link to the file in the shared room. */
+  readonly fileUrl = memoized(async () => {
+    const [{ room }, device] = [await this.shared(), this.http(await this.newDevice(await this.owner()))];
+    const { messages } =
+      await device.must<{ messages: { file: { url: string } }[] }>(`GET /v1/conversations/${room}/files`);
+    return messages.at(-1)!.file.url;
+  });
+}
