@@ -168,12 +168,19 @@ class Clusters(Case):
                 x.end()
             self.assertIsNone(swarm.poll())
             reported = shipped(others[0])
+            # On a slow machine the restarted node catches up by copies, and so lacks changes. If it
+            # then leads again, the manual allows a gap and an extra backup.
+            was_copied = lead.operate("GET", "log?containing=copy-begun").json.get("lines")
         swarm.kill()
         self.assertFalse([x for x in s3.names("all/changes/") if b"writer" in s3.read(x)])
         listed = self.backup("list")
-        self.assertEqual((len(listed["backups"]), len(listed["spans"])), (1, 1))
-
         seconds = range(first // SECOND + 1, reported // SECOND + 1)
+        if was_copied:
+            seconds = [x for x in seconds
+                       if any(y["from"] <= x * SECOND <= y["until"] for y in listed["spans"])]
+        else:
+            self.assertEqual((len(listed["backups"]), len(listed["spans"])), (1, 1))
+
         draw = random.Random(int(os.environ.get("PARLEY_FIRST_SEED", "1")))
         for second in draw.sample(seconds, 20 if LONG else 1):
             moment = self.restored("--moment", in_utc(second * SECOND))
@@ -186,7 +193,7 @@ class Clusters(Case):
         new = self.enterContext(Cluster(*self.options, "--restore", self.target, "--restore-as",
                                         "takeover", size=4 if LONG else 3))
         self.assert_has_all_before(reported, chains, new.nodes[0])
-        wait_for(lambda: len(self.backup("list")["spans"]) == 2)
+        wait_for(lambda: len(self.backup("list")["spans"]) == len(listed["spans"]) + 1)
 
 
 class OneNode(Case):
