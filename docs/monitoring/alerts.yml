@@ -23,13 +23,13 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} refuses to write; parleyctl status says why"
-          description: "`parleyctl status` shows the reason. Mostly the disk is full. See docs/operate/trouble.md#full-disk."
+          description: "`parleyctl status` shows the reason. Usually the disk is full. See docs/operate/trouble.md#full-disk."
       - alert: ParleyDiskFails
         expr: increase(parley_store_errors_total[10m]) > 0 or increase(parley_requests_refused_total{reason="storage_failed"}[10m]) > 0
         labels: {severity: page}
         annotations:
           summary: "the disk of {{ $labels.instance }} fails"
-          description: "Read the errors in the node's log and in `dmesg`. Mend or replace the disk. See docs/operate/trouble.md#disk-errors."
+          description: "Read the errors in the node's log and in `dmesg`. Repair or replace the disk. See docs/operate/trouble.md#disk-errors."
       - alert: ParleyDiskFillsUp
         expr: predict_linear(parley_store_free_bytes[6h], 2 * 86400) < 0 or predict_linear(parley_store_free_inodes[6h], 2 * 86400) < 0
         for: 1h
@@ -70,7 +70,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "the last backup that {{ $labels.instance }} knows, or the pruning after it, has failed"
-          description: "`parleyctl backup list` and the node's log say why. Mend that, and make a backup. See docs/operate/backups.md#errors."
+          description: "`parleyctl backup list` and the node's log say why. Fix that, and make a backup. See docs/operate/backups.md#errors."
       - alert: ParleyBackupLags
         expr: parley_backup_lag_seconds > 60
         for: 5m
@@ -138,7 +138,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} lacks {{ $value }} files of users that no node has, or that the bucket has lost"
-          description: "Bring back a node that has the files. If the bucket has lost them, put back earlier versions of its objects. Else only a backup has them. See docs/operate/cluster.md#files-of-a-replica."
+          description: "Bring back a node that has the files. If the bucket has lost them, put back earlier versions of its objects. Otherwise only a backup has them. See docs/operate/cluster.md#files-of-a-replica."
       - alert: ParleyBucketFails
         expr: increase(parley_files_bucket_failures_total[5m]) > 0
         for: 10m

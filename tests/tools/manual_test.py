@@ -73,8 +73,8 @@ def path_exists(page: Path, path: str) -> bool:
 
 
 def anchors_of(page: Path) -> set[str]:
-    """Returns the anchors that GitHub gives to the page's headings."""
-    anchors: set[str] = set()
+    """Returns the anchors that GitHub gives to the page's headings, and its explicit ones."""
+    anchors = set(re.findall(r'<a id="([^"]+)">', page.read_text()))
     for heading in re.findall(r"(?m)^#+ (.*)", FENCE.sub("", page.read_text())):
         words = re.sub(r"[^\w -]", "", LINK.sub("", heading).lower()).replace(" ", "-")
         anchor, repeats = words, 0
@@ -145,6 +145,21 @@ class Manual(unittest.TestCase):
                 if not target.exists() or (has_headings and anchor not in anchors(target)):
                     broken.append((page, link))
         self.assert_none(broken)
+
+    def test_every_page_and_anchor_that_a_release_prints_exists(self) -> None:
+        broken = []
+        for source in (ROOT / "tests/tools/printed_pages.txt", ROOT / "docs/monitoring/alerts.yml"):
+            links = re.findall(r"(docs/[\w/-]+\.md)#?([\w-]*)", source.read_text())
+            self.assertTrue(links)
+            broken += [(source, f"{path}#{anchor}") for path, anchor in links
+                       if not (ROOT / path).exists()
+                       or (anchor and anchor not in anchors_of(ROOT / path))]
+        self.assert_none(broken)
+
+    def test_the_contents_list_every_page(self) -> None:
+        contents = ROOT / "docs/README.md"
+        pages = {f"{x.parent.name}/{x.name}" for x in PAGES if x.parents[1] == contents.parent}
+        self.assert_none([(contents, x) for x in pages - set(links_in(contents))])
 
     def test_descriptions_of_the_api_name_their_subject_and_end_with_a_full_stop(self) -> None:
         document = ROOT / "docs/reference/openapi.json"

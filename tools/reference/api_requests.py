@@ -13,12 +13,12 @@ answer. [The protocol](../build/protocol.md) describes the behaviour.
     > {"id": 2, "send": {"to": "@bob", "text": "hi"}}
     < {"id": 2, "sent": {"conversation": "1848..", "seq": 9, "time": 1797635702273566}}
 
-This page has the names of [JSON](../build/http.md#json-over-websocket). \
+This page has the names of [JSON](../build/websocket.md#json). \
 [schema/client.capnp](../../schema/client.capnp) has the same requests in camel case \
 (`change_room` is `changeRoom`); its annotations mark the fields that JSON renames, flattens or \
 shapes differently. `ticketLogin`, which logs in to read one file, exists only in Cap'n Proto.
 
-A field with a ? may be missing. An [API key](../build/services.md#api-keys) needs all the \
+A field with a ? may be missing. An [API key](../build/authentication.md#api-keys) needs all the \
 "scopes" of a request; with the scope `act` it may also send whatever a user may, in the user's \
 name. "Feature" is the name in the `features` of \
 [`welcome`](types.md#welcome) by which a node offers the request."""

@@ -14,7 +14,7 @@ authentication, idempotency and pagination, and has the routes for operators. \
 
 Every route may refuse with a 4xx or 5xx status and a [Problem](types.md#problem). A parameter \
 or field with a ? may be missing. An array in a query has commas between its items. A route \
-needs a token unless its "login" says otherwise. An [API key](../build/services.md#api-keys) \
+needs a token unless its "login" says otherwise. An [API key](../build/authentication.md#api-keys) \
 needs all the "scopes" of a route; with the scope `act` and `Parley-As` it may also do whatever \
 that user may."""
 

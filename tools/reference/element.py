@@ -11,7 +11,7 @@ CONTRACT = "web/chat/src/embed/contract.ts"
 
 INTRODUCTION = """\
 These names are public: a later release may add to them, and removes none. \
-[Fitting the chat](../build/fitting.md) shows how to use them. A field with `?` may be missing. \
+[Theming](../build/fitting.md) shows how to use them. A field with `?` may be missing. \
 `Conversation`, `Said`, `Shown` and `FileRef` are types of the \
 [JavaScript library](../../web/client/README.md)."""
 

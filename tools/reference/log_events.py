@@ -15,7 +15,7 @@ MEANINGS = "tools/reference/log_events.toml"
 INTRODUCTION = """\
 Each line of a node's log has the fields `time`, `level` and `event`, and then the fields of its \
 event. An event that is logged in several places may have only some of them. \
-[Running a node](../operate/options.md) describes the formats, the levels and the audit log, \
+[Logging](../operate/logs.md) describes the formats, the levels and the audit log, \
 which has events of its own."""
 
 # The groups are the level, which is empty for end_process, and the format of the line.

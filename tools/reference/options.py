@@ -14,7 +14,7 @@ An option of `parleyd` is a flag, a line in the file of options (`--config`), or
 environment. Flags override the file, and the file overrides the environment. In the file an \
 option has its name without the leading dashes. `--config` and the options without a variable \
 cannot be in the file. \
-[Running a node](../operate/options.md) explains how to use them."""
+[Configuration](../operate/options.md) explains how to use them."""
 
 # The manual of the file of options has all variables but this one. If it is set, parleyd shows
 # its value as the default of --config.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The commands of docs/operate succeed as the pages print them.
+"""The commands of docs/operate and of the feature pages succeed as the pages print them.
 
 The blocks of a page run one after the other in one shell, in the scene of manual_scene.sh. A block
 is indented, or fenced as `sh` or without a language; fence other text as `text`. If lines begin
@@ -12,7 +12,10 @@ options. One of these comments may stand above a block, with an empty line betwe
 Each page has a network of its own with nothing but loopback, so its ports are free. Paths from the
 root lead into the page's directory, and a time such as 2026-12-29T06:00Z is the present.
 
-Arguments such as `backups` choose pages.
+A feature page is one that links to the "common setup" in docs/build/examples.md. That setup runs
+first, and then only the page's lines that begin with `$ `.
+
+Arguments such as `operate/backups` choose pages.
 """
 import concurrent.futures
 import contextlib
@@ -33,7 +36,7 @@ from http_node import BIN, PATIENCE
 from s3_stores import Double
 
 HERE = pathlib.Path(__file__).resolve().parent
-MANUAL = HERE.parents[2] / "docs/operate"
+MANUAL = HERE.parents[2] / "docs"
 
 BLOCK = re.compile(r"""(?:^<!--\ (?P<note>.*)\ -->\n\n)?
                        (?:^\ *```(?P<language>\w*)\n(?P<fenced>(?s:.*?))^\ *```
@@ -44,6 +47,15 @@ HOSTS = "127.0.0.1 localhost s3.example.org chat.example.org\n127.0.0.2 chat2.ex
 CERTIFICATE = ("openssl req -x509 -newkey ed25519 -nodes -subj /CN=scene -keyout chat.key"
                " -out chat.pem -addext subjectAltName=DNS:*.example.org")
 UNSHARE = ["unshare", "--map-root-user", "--net", "--mount"]
+
+
+def is_feature_page(page):
+    return "[common setup](" in page.read_text()
+
+
+def all_pages():
+    return sorted(f"{x.parent.name}/{x.stem}" for x in MANUAL.glob("*/*.md")
+                  if x.parent.name == "operate" or is_feature_page(x))
 
 
 def commands_in(block):
@@ -58,10 +70,21 @@ def steps_of(page):
     for x in BLOCK.finditer(page.read_text()):
         note = x["note"] or "before: "
         assert re.match(r"before: |not run: needs \w", note), f"{page.name}: {note}"
+        block = textwrap.dedent(x["indented"] or x["fenced"])
+        if is_feature_page(page) and not block.startswith("$ "):
+            continue
         if note.startswith("before: ") and x["language"] in (None, "", "sh", "bash", "console"):
-            steps += [note.removeprefix("before: "),
-                      commands_in(textwrap.dedent(x["indented"] or x["fenced"]))]
+            steps += [note.removeprefix("before: "), commands_in(block)]
     return steps
+
+
+def script_of(page):
+    if page.name == "README.md":
+        return steps_of(page)[-1]  # The first message. The block before it builds Parley.
+    if is_feature_page(page):
+        return "\n".join(steps_of(MANUAL / "build/examples.md") + steps_of(page))
+    script = FROM_THE_ROOT.sub(f"{os.getcwd()}/", "\n".join(steps_of(page)))
+    return MOMENT.sub("$(date -u +%FT%T.%6NZ)", script)
 
 
 def switch_loopback_on():
@@ -80,8 +103,7 @@ def start_s3():
 
 def run_in_namespaces(name):
     """Runs a page in the current directory, and returns the status of its shell."""
-    script = "\n".join(steps_of(MANUAL / f"{name}.md"))
-    script = MOMENT.sub("$(date -u +%FT%T.%6NZ)", FROM_THE_ROOT.sub(f"{os.getcwd()}/", script))
+    script = script_of(MANUAL / f"{name}.md")
     if not script:
         return 0
     switch_loopback_on()
@@ -119,7 +141,7 @@ def main(names):
         print("skipped: this system allows no namespaces")
         return 0
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(passes, names or sorted(x.stem for x in MANUAL.glob("*.md"))))
+        results = list(pool.map(passes, names or ["../README", *all_pages()]))
     return 0 if results and all(results) else 1
 
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What each page of docs/operate finds when manual_commands_test.py runs its commands:
+# What each page of the manual finds when manual_commands_test.py runs its commands:
 #
 # - A single node with its data in parley-data, at the default ports.
 # - The users ada, bob and eve. Eve has sent two messages to Bob.

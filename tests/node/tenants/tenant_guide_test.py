@@ -34,7 +34,7 @@ class Move(OneNode, Transfers):
             self.send_file(bob.token, room, b"homework")
             self.does(self.key, f"POST conversations/{bob.id}/messages", {"text": "hello"},
                       Parley_As=ada.id)
-        self.run_commands_of("If you have used `--confine`")
+        self.run_commands_of("Moving from `--confine`")
 
         north = self.key.at("north")
         self.assertCountEqual([x["id"] for x in self.all_of(north, "users", "accounts")],
@@ -53,7 +53,7 @@ class Move(OneNode, Transfers):
         self.assertEqual(self.does(new_ada.token,
                                    f"GET conversations/{moved['room']}/messages/{seq}/file"),
                          b"homework")
-        self.run_commands_of("When a customer leaves")
+        self.run_commands_of("Suspend, export or delete a tenant")
         self.assertIn("in the north", (self.folder / "north.jsonl").read_text(encoding="utf-8"))
 
 

@@ -23,7 +23,7 @@ BOOST_AUTO_TEST_CASE(a_higher_role_may_what_a_lower_one_may) {
 }
 
 BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_the_table) {
-  std::ifstream in{DOCS "/build/protocol.md"};
+  std::ifstream in{DOCS "/build/permissions.md"};
   std::ostringstream page;
   page << in.rdbuf();
   for (auto& row : permissions) {

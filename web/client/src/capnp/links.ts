@@ -1,4 +1,4 @@
-// The addresses of files and avatars, with their tickets (docs/build/http.md, "Files"). Frames do not have them.
+// The addresses of files and avatars, with their tickets (docs/build/files.md). Frames do not have them.
 
 import { concat } from "../codec/framing.js";
 import { Sha256 } from "../files/sha256.js";

@@ -56,14 +56,14 @@ export const rules: Record<string, Rule> = {
     when: isZero("store_writable"), for: "1m", severity: "page",
     summary: "{{ $labels.instance }} refuses to write; parleyctl status says why",
     text: "writes are refused",
-    advice: "`parleyctl status` shows the reason. Mostly the disk is full.",
+    advice: "`parleyctl status` shows the reason. Usually the disk is full.",
     page: "trouble.md#full-disk",
   },
   ParleyDiskFails: {
     when: either(grows(["store_errors_total"], 10), grows(refused("storage_failed"), 10)), severity: "page",
     summary: "the disk of {{ $labels.instance }} fails",
     text: "the disk fails",
-    advice: "Read the errors in the node's log and in `dmesg`. Mend or replace the disk.",
+    advice: "Read the errors in the node's log and in `dmesg`. Repair or replace the disk.",
     page: "trouble.md#disk-errors",
   },
   ParleyDiskFillsUp: {
@@ -108,7 +108,7 @@ export const rules: Record<string, Rule> = {
     when: above("backup_failed", 0), severity: "ticket",
     summary: "the last backup that {{ $labels.instance }} knows, or the pruning after it, has failed",
     text: "the last backup or its pruning has failed",
-    advice: "`parleyctl backup list` and the node's log say why. Mend that, and make a backup.",
+    advice: "`parleyctl backup list` and the node's log say why. Fix that, and make a backup.",
     page: "backups.md#errors",
   },
   ParleyBackupLags: {
@@ -184,7 +184,7 @@ export const rules: Record<string, Rule> = {
     summary: "{{ $labels.instance }} lacks {{ $value }} files of users that no node has, or that the bucket has lost",
     text: "files of users are lost",
     advice: "Bring back a node that has the files. "
-      + "If the bucket has lost them, put back earlier versions of its objects. Else only a backup has them.",
+      + "If the bucket has lost them, put back earlier versions of its objects. Otherwise only a backup has them.",
     page: "cluster.md#files-of-a-replica",
   },
   ParleyBucketFails: {

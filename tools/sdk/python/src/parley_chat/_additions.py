@@ -1,4 +1,4 @@
-"""The calls of a chat for docs/build/additions.md and queries.md."""
+"""The calls of a chat for polls, signals, scheduling and queries."""
 
 import base64
 from abc import ABC, abstractmethod

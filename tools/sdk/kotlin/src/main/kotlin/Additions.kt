@@ -22,7 +22,7 @@ private fun <T : Any> T?.expected(): T =
     this ?: throw NetworkException("the answer is of another kind", code = "malformed", isRetryable = false)
 
 /**
- * The calls of a [Chat] for docs/build/additions.md and queries.md. Each waits for a connection, and is sent once.
+ * The calls of a [Chat] for polls, signals, scheduling and queries. Each waits for a connection, and is sent once.
  *
  * For a further page, pass an answer's `next` as `page`.
  */
