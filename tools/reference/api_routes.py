@@ -8,8 +8,8 @@ from markdown import code
 from openapi import SOURCE, Json, resolved
 
 INTRODUCTION = """\
-A node serves these routes on its port for clients. [HTTP](../build/http.md) explains \
-authentication, idempotency and pagination, and has the routes for operators. \
+A node serves these routes on its client port. See also the [conventions](../build/http.md), \
+[authentication](../build/authentication.md) and the [admin API](../operate/operators.md#routes). \
 [openapi.json](openapi.json) has the same for programs.
 
 Every route may refuse with a 4xx or 5xx status and a [Problem](types.md#problem). A parameter \

@@ -59,9 +59,10 @@ def all_pages():
 
 
 def commands_in(block):
+    """A command continues after a line that ends with a backslash, or with a comma in JSON."""
     if re.match(r"[a-z0-9-]+ = ", block):
         return f"cat >options.toml <<'END'\n{block}END\nparleyd --config options.toml"
-    return "\n".join(re.findall(r"(?m)^\$ ((?:.*\\\n)*.*)", block)) or block
+    return "\n".join(re.findall(r"(?m)^\$ ((?:.*[\\,]\n)*.*)", block)) or block
 
 
 def steps_of(page):
