@@ -17,7 +17,7 @@ import { english } from "./visitor.js";
 
 const [node, browser] = await Promise.all([startJwtNode("--sealed"), openBrowser()]);
 const manual = readFileSync("../docs/build/element.md", "utf8");
-const [, example] = /## Sealed conversations[^]*?```js\n([^]*?)```/.exec(manual)!;
+const [, example] = /## Encrypted conversations[^]*?```js\n([^]*?)```/.exec(manual)!;
 
 const newSecret = () => randomBytes(32).toString("hex");
 
