@@ -21,7 +21,8 @@ from ctest import BUILD, ROOT, Test
 
 INSTALLED = BUILD / "installed"
 INSTALLERS = ("web/test/install.sh && web/openapi/test/install.sh && web/openapi/test/generate.sh"
-              " && tests/node/push/install.sh && tools/sdk/python/install.sh")
+              " && tests/node/push/install.sh && tools/sdk/python/install.sh"
+              " && tools/manual/install.sh")
 SLOWEST = 20
 CI_MINUTES = 75  # The static checks stop then, well before CI's limit of 90.
 
