@@ -34,7 +34,7 @@ LINK = re.compile(r"\]\(([^)\s]+)\)")
 FENCE = re.compile(r"(?ms)^```.*?^```")
 
 # These look like paths, but are examples or are made by a script and not by the build.
-NOT_IN_THE_TREE = {"tests/x/y_test.cpp", "build/screenshots"}
+NOT_IN_THE_TREE = {"tests/x/y_test.cpp", "build/campaigns", "build/screenshots"}
 
 
 def output_of(*command: str | Path) -> str:
