@@ -49,7 +49,7 @@ export function keyCases(newTenant: NewTenant): void {
     test(`narrowing a key to '${scope}' takes the other scopes from its connections and feeds`, async context => {
       const { t, key, ...expected } = await setUp();
       await withLongPolls(t, key, () =>
-        expectRevoked(context, t, { ...expected, codes: ["forbidden"] }, () => t.applyKey(key, [scope])));
+        expectRevoked(context, t, { ...expected, codes: ["forbidden", "kicked"] }, () => t.applyKey(key, [scope])));
       await (await SocketClient.open(t.nodes[1]!.port, "json")).logIn(key);
     });
 }
