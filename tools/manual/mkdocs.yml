@@ -31,6 +31,7 @@ nav:
       - docs/build/examples.md
       - docs/build/converters.md
       - Changelog: CHANGELOG.md
+      - Security: SECURITY.md
   - Users and access:
       - Authentication: docs/build/authentication.md
       - docs/build/users.md

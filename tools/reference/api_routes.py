@@ -16,7 +16,8 @@ Every route may refuse with a 4xx or 5xx status and a [Problem](types.md#problem
 or field with a ? may be missing. An array in a query has commas between its items. A route \
 needs a token unless its "login" says otherwise. An [API key](../build/authentication.md#api-keys) \
 needs all the "scopes" of a route; with the scope `act` and `Parley-As` it may also do whatever \
-that user may."""
+that user may. A route without "scopes" needs such a user, except that uploads, avatars and \
+`PATCH /v1/me` need `send`, and downloads `read`."""
 
 
 def page(types: Types) -> str:
