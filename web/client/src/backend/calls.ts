@@ -87,7 +87,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Shows a user's profile. */
+  /** Shows a user's profile; the scope users allows it, too. */
   async getProfile(
     name: string, options?: CallOptions,
   ): Promise<api.Profile> {

@@ -405,6 +405,8 @@ export type MailingResult = {
   /** The request was a repeat, and the message had been stored before. */
   repeated?: boolean;
   code?: ErrorCode;
+  /** The refusal in English words. */
+  reason?: string;
 };
 
 /** Makes a link into a room; only this answer has its code. */

@@ -187,7 +187,7 @@ class Routes(Transport):
         self,
         name: str,
     ) -> models.Profile:
-        """Shows a user's profile.
+        """Shows a user's profile; the scope users allows it, too.
 
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
@@ -3730,7 +3730,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         name: str,
     ) -> models.Profile:
-        """Shows a user's profile.
+        """Shows a user's profile; the scope users allows it, too.
 
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """

@@ -1819,6 +1819,8 @@ class MailingResult(Model):
     repeated: bool | None = None
     """The request was a repeat, and the message had been stored before."""
     code: ErrorCode | None = None
+    reason: str | None = None
+    """The refusal in English words."""
 
 
 class MakeLinkBody(Model):

@@ -2341,6 +2341,8 @@ data class MailingResult(
     val repeated: Boolean? = null,
     /** See [ErrorCode]. */
     val code: String? = null,
+    /** The refusal in English words. */
+    val reason: String? = null,
 )
 
 /** Makes a link into a room; only this answer has its code. */

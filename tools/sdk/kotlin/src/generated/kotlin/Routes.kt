@@ -236,7 +236,7 @@ abstract class Routes internal constructor(
     fun closeOwnAccountAsync(): CompletableFuture<ClosedAccount> = eagerly { closeOwnAccount() }
 
     /**
-     * Shows a user's profile.
+     * Shows a user's profile; the scope users allows it, too.
      * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -248,7 +248,7 @@ abstract class Routes internal constructor(
         path = mapOf("name" to name),
     ).let { parse(Profile.serializer(), it) }
 
-    /** Shows a user's profile. */
+    /** Shows a user's profile; the scope users allows it, too. */
     fun getProfileAsync(
         name: String,
     ): CompletableFuture<Profile> = eagerly { getProfile(name) }
