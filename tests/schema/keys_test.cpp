@@ -75,11 +75,15 @@ BOOST_AUTO_TEST_CASE(golden_bytes) {
                   + conversation + "00");
   BOOST_TEST(parts(keys::posting(room, 7, 8))
              == "01 j " + conversation + " 0000000000000007fffffffffffffff7");
+  BOOST_TEST(parts(keys::tenant_tombstone(alice)) == "3f C " + user + " ff");
   BOOST_TEST(parts(keys::kept_file(alice, {0xa0, 0xa1}))
              == "3f y 00000000000000a000000000000000a1 " + user);
   BOOST_TEST(parts(keys::naming(alice, room, 3))
              == "3f z " + user + ' ' + conversation + " 0000000000000003");
   BOOST_TEST(parts(keys::file_usage(alice)) == "3f g " + user);
+  BOOST_TEST(parts(keys::file_usage(alice, 7)) == "3f g " + user + " 0000000000000007");
+  BOOST_TEST(parts(keys::file_claim(alice, {0xa0, 0xa1}, 7))
+             == "3f g " + user + " 00000000000000a000000000000000a1 0000000000000007");
   BOOST_TEST(parts(keys::id_secret()) == "00 S 00000000000000000000000000000001");
   BOOST_TEST(parts(keys::online_session(alice, 1024 + 259)) == "3f u " + user + " 0103");
   BOOST_TEST(parts(keys::settings({1})) == "01 H 04000000000000000000000000000001");

@@ -126,6 +126,19 @@ class OneNode(Moves):
         self.assertEqual(self.view("east"), before)
         self.assert_rules_hold("east")
 
+    def test_a_past_member_keeps_a_role_below_member(self) -> None:
+        self.does(self.key, "PUT room-types/hall",
+                  {"roles": [{"name": "guest", "can": ["leave"], "rank": 5}]})
+        ada = self.user_in("north", "7")
+        hall = self.within("north", "PUT rooms/key:hall/roster", {
+            "title": "Hall", "type": "hall", "access": "open",
+            "members": [{"user": ada.id, "app_role": "guest"}]})["room"]
+        self.does(ada.token, f"DELETE rooms/{hall}/members/me")
+        self.imports(self.exported(*NORTH), "--tenant", "east")
+        ada, hall = self.user_in("east", "7"), self.within("east", "GET rooms/key:hall")["room"]
+        self.does(ada.token, f"PUT rooms/{hall}/members/me")
+        self.assertEqual(self.does(ada.token, f"GET rooms/{hall}")["can"], ["leave"])
+
     def test_an_export_says_what_it_leaves_out(self) -> None:
         self.assertNotIn("left out", self.summary())
         self.build_school()
