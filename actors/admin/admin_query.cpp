@@ -356,7 +356,7 @@ void admin_query_state::show_outcomes() {
     hand_to_routers(*dir_, {parcel{*session, {}, {}, ec::kicked}});
   if (refusal_ == ec::conflict && given != nullptr && is_any<add_key>(given->what))
     return refuse(refusal_, "all keys of a service have the tenant of its first key, or none; "
-                            "name another service for this key");
+                            "give the same --tenant, or name another service for this key");
   auto is_of_token = given != nullptr && is_any<change_service_token>(given->what);
   if (is_of_token && refusal_ == ec::unchanged)
     return refuse(refusal_, "service.token has not been renewed: run this without --finish first");

@@ -135,7 +135,14 @@ complaint room_state::allows(const origin& who, permission_set all) const {
   auto lacking = all & ~standing_of(*member).can;
   if (lacking == 0)
     return ec::muted;
-  return refusals::lacks(static_cast<permission>(std::countr_zero(lacking)));
+  auto missing = static_cast<permission>(std::countr_zero(lacking));
+  if (!conversation->type.empty() && type() == nullptr)
+    return forbidden(lack_of(permissions, missing),
+                     "the room's type was deleted, so the app's backend must assign another");
+  if (conversation->type.empty() && missing == permission::invite)
+    return forbidden(lack_of(permissions, missing),
+                     "the room's setting 'inviters' must include your role");
+  return refusals::lacks(missing);
 }
 
 complaint room_state::allows_writing(const origin& who) const {

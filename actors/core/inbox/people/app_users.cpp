@@ -57,7 +57,8 @@ bool app_users::has_person(const waiting_request& x, std::string_view name,
   if (wrong == ec::none && !state_.is_open())
     wrong = {ec::name_taken, "this account is closed for good"};
   else if (wrong == ec::none && state_.account->role != record::role::person)
-    wrong = forbidden("this is the account of a service", "choose another name or id for the user");
+    wrong =
+      forbidden("this is the account of a service", "manage it with parleyctl, or name a user");
   if (wrong != ec::none)
     io_.refuse(x, wrong);
   return wrong == ec::none;

@@ -230,6 +230,9 @@ complaint revision_requests::may_recall(const origin& from, const subject& of) c
     return wrong;
   if (is_own)
     return room_.now.trusted() > of.time + within.count() ? ec::too_late : ec::none;
+  if (wrong == ec::not_member && from.is_service())
+    return forbidden("a service recalls others' messages only in a room that it manages",
+                     "use an API key with the scopes 'send' and 'rooms'");
   return wrong == ec::none && room_.outranks(from, of.by)
            ? ec::none
            : forbidden(
