@@ -25,7 +25,7 @@ inline constexpr std::array<rule, std::variant_size_v<wire::client_body>> table{
   row<wire::login>              (before_login,     any_key,              check_not_online,   closed,      unlogged),
   row<wire::logout>             (accounts,         no_key,               unchecked,          closed,      unlogged),
   row<wire::change_password>    (accounts,         no_key,               unchecked,          closed,      unlogged),
-  row<wire::import_account>     (services,         needs(users | act),   unchecked,          closed,      unlogged),
+  row<wire::import_account>     (services,         needs(users | act),   unchecked,          closed,      logs_user),
   row<wire::send>               (members,          needs(send),          unchecked,          writers,     unlogged),
   row<wire::ack>                (accounts,         no_key,               unchecked,          closed,      unlogged),
   row<wire::read>               (members,          no_key,               unchecked,          closed,      unlogged),

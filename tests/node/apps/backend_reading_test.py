@@ -20,6 +20,11 @@ class Reading(App):
         wait_for(lambda: len(lines()) >= count)
         return lines()
 
+    def test_a_key_that_issues_a_device_token_is_logged(self) -> None:
+        ada, key = self.user(), add_key(self.node, "users", "act", name="devices")
+        self.does(key, f"POST users/{ada.id}/sessions", {})
+        self.assertIn(f"event=act-for user={ada.name} by=shop", self.logged("devices", 1)[0])
+
     def test_the_scope_reads_rooms_and_direct_chats_and_moves_no_cursor(self) -> None:
         ada, bob, key = self.user(), self.user(), add_key(self.node, "read")
         chat = self.does(ada.token, f"POST conversations/@{bob.name}/messages",
