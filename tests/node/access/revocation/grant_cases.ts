@@ -111,6 +111,11 @@ export function grantCases(newTenant: () => Promise<Tenant>): void {
   check("confinement", ["a user"], "sent", ended, x => x.t.changeUser(x.user, { confined: true }));
   check("a tenant's suspension", ["a user", "a bound key"], "refused", "locked", x => x.t.suspend());
 
+  test("a locked user's link stays in the list, so that it can be revoked", async () => {
+    const { t } = await prepare("a user", ({ t, user }) => t.changeUser(user, { locked: true }));
+    assert.match(JSON.stringify(await t.backend.must(`GET /v1/rooms/${t.room}/links`)), /"uses":100/);
+  });
+
   test("a recreated tenant inherits no scheduled message and no link", async () => {
     const { t, at } = await prepare("a user", async ({ t, user }) => {
       await t.delete();
