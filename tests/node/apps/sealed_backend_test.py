@@ -92,6 +92,18 @@ class Backends(App, Devices, Transfers):
         self.assertTrue(self.does(self.key, f"GET rooms/{self.room}")["sealed"])
         wait_for(lambda: self.listed(self.bob.token)[self.room].get("sealed"))
 
+    def test_a_sealed_edit_needs_the_permission_to_add_a_file(self) -> None:
+        self.seal()
+        file = self.node.ask("POST", "/v1/files", b"encrypted", self.ada.token).json
+        with_file, without = self.write(files=[file]), self.write()
+        self.does(add_key(self.node, "configure"), "PUT room-types/texts",
+                  {"roles": [{"name": "member", "can": ["write", "edit", "see_members"]}]})
+        self.does(self.key, f"PATCH rooms/{self.room}", {"type": "texts"})
+        route = f"PATCH conversations/{self.room}/messages"
+        edit = {"sealed": self.sealed(self.phone, self.room, files=[file])}
+        self.does(self.ada.token, f"{route}/{with_file}", edit)
+        self.refused("forbidden", self.ada.token, f"{route}/{without}", edit)
+
     def test_sealing_ends_shared_history_for_good(self) -> None:
         self.send(self.ada.token, self.room, "of before")
         self.seal()

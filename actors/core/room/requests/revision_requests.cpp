@@ -186,6 +186,13 @@ complaint revision_requests::edit(const origin& from, wire::revision& what, subj
     return ec::unknown_message;
   if (auto wrong = before.check(what); wrong != ec::none)
     return wrong;
+  auto is_added = [known = wire::refs_of(before.content())](const file_ref& x) {
+    return std::ranges::find(known, x) == known.end();
+  };
+  if (what.content.as_sealed() != nullptr
+      && std::ranges::any_of(wire::refs_of(what.content), is_added))
+    if (auto wrong = room_.allows(from, permission::attach); wrong != ec::none)
+      return wrong;
   auto silent =
     what.content.alert() == wire::alert::none || before.content().alert() == wire::alert::none;
   what = before.as_stored(from, what);
