@@ -28,7 +28,7 @@ if [ -z "$before" ]; then
   cmake --build "$place/build" --parallel "$(nproc)" --target parleyd
   before=$place/build/bin/parleyd
 fi
-cmake --build build --parallel "$(nproc)" --target cluster_upgrade_test
+cmake --build build --parallel "$(nproc)" --target needs-cluster_upgrade_test
 
 echo "upgrade: from ${commit-$before}"
-PARLEYD_BEFORE=$before build/tests/cluster_upgrade_test --color_output=no
+PARLEYD_BEFORE=$before build/tests/cluster_upgrade_test
