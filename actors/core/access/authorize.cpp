@@ -73,16 +73,25 @@ complaint apply_rule(const origin& who, const wire::client_body& x, bool with_sc
   return rule.fields == access::unchecked ? ec::none : rule.fields(who, x);
 }
 
+/// Most requests, such as a user's messages and acknowledgements, need only this much.
+bool is_unconditional(const origin& who, const wire::client_body& x) {
+  auto& rule = access::rule_for(x);
+  return who.kind == caller_kind::user && rule.callers.contains(caller_kind::user)
+         && rule.fields == access::unchecked;
+}
+
 } // namespace
 
 complaint authorize(const origin& who, const wire::client_body& x) {
-  return apply_rule(who, x, true);
+  return is_unconditional(who, x) ? ec::none : apply_rule(who, x, true);
 }
 
 complaint authorize_forwarded(const origin& who, const wire::client_body& x) {
   // Sessions answer their clients' `resolve`. Their own one fetches the id secret, also for a
   // login.
-  return std::holds_alternative<wire::resolve>(x) ? ec::none : apply_rule(who, x, false);
+  return is_unconditional(who, x) || std::holds_alternative<wire::resolve>(x)
+           ? ec::none
+           : apply_rule(who, x, false);
 }
 
 } // namespace parley::core
