@@ -2,6 +2,7 @@
 
 #include "actors/directory.hpp"
 #include "persistence/store.hpp"
+#include "schema/backup.hpp"
 #include "schema/fact.hpp"
 
 #include <prometheus/metric_family.h>

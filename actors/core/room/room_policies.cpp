@@ -1,5 +1,6 @@
 #include "actors/core/room/room_policies.hpp"
 
+#include "schema/codec.hpp"
 #include "schema/tenants.hpp"
 
 #include <map>
