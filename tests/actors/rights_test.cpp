@@ -334,7 +334,7 @@ BOOST_AUTO_TEST_CASE(a_user_who_is_logged_in_for_requests_only_acts_for_nobody) 
   node.say(line, 1, wire::hello{});
   node.answer(line, wire::quiet_login{{"eve", {}, node.tokens["eve"], {}}});
   auto said = node.answer(line, wire::act_for{"olga"});
-  BOOST_TEST(std::get<wire::error>(said).code == ec::forbidden);
+  BOOST_TEST((std::get<wire::error>(said).code == ec::forbidden));
 }
 
 BOOST_AUTO_TEST_CASE(every_request_is_tried) {
