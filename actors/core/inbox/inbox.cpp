@@ -24,7 +24,8 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
       rests_(state_, io_, cursors_, receipts_),
       conversations_(state_, io_, heads_, rests_, receipts_, presence_, pushes_),
-      contacts_(state_, io_, presence_), files_(state_, io_), feed_(state_, io_, presence_),
+      contacts_(state_, io_, presence_), files_(state_, io_), copies_(state_, io_),
+      feed_(state_, io_, presence_, copies_),
       devices_(state_, io_, sessions_, [this](auto& which, ec why) { disconnect(which, why); }),
       quiet_(state_, io_, devices_),
       logins_(
@@ -36,7 +37,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       closing_(state_, io_, devices_, contacts_,
                [this](auto& which, ec why) { disconnect(which, why); }),
       listing_(state_, io_), privacy_(state_, io_, presence_, receipts_, pushes_),
-      limits_(state_, io_, presence_), unlisted_(state_, io_), copies_(state_, io_),
+      limits_(state_, io_, presence_), unlisted_(state_, io_),
       erasing_(state_, io_, contacts_, copies_), settings_(state_, io_),
       dispatcher_(state_, io_, settings_, copies_),
       app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),

@@ -228,6 +228,7 @@ private:
   conversation_requests conversations_;
   user_contacts contacts_;
   owned_files files_;
+  held_copies copies_;
   notification_feed feed_;
   known_devices devices_;
   quiet_logins quiet_;
@@ -238,7 +239,6 @@ private:
   privacy privacy_;
   daily_limits limits_;
   unlisted_limit unlisted_;
-  held_copies copies_;
   erasing erasing_;
   settings_commands settings_;
   dispatcher_requests dispatcher_;

@@ -16,8 +16,9 @@
 
 namespace parley::core {
 
-notification_feed::notification_feed(inbox_state& state, inbox_io& io, presence& people)
-    : state_(state), io_(io), people_(people) {
+notification_feed::notification_feed(inbox_state& state, inbox_io& io, presence& people,
+                                     held_copies& copies)
+    : state_(state), io_(io), people_(people), copies_(copies) {
   // nop
 }
 
@@ -150,6 +151,7 @@ void notification_feed::decide(const waiting_request& x, const wire::confirm_not
   effect done;
   for (auto& at : body.notices)
     done.erase(keys::notification(at.time, at.user, at.conversation, at.seq));
+  copies_.note_deletions(done);
   io_.commit_for(x, std::move(done), [this, x] { io_.answer(x, wire::done{}); });
 }
 

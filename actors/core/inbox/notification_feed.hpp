@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/inbox/erasing/held_copies.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/people/presence.hpp"
 
@@ -13,7 +14,7 @@ namespace parley::core {
 /// notification stands there until a service confirms it.
 class notification_feed {
 public:
-  notification_feed(inbox_state& state, inbox_io& io, presence& people);
+  notification_feed(inbox_state& state, inbox_io& io, presence& people, held_copies& copies);
 
   /// Whether the operator wants one.
   void keep(bool yes) noexcept {
@@ -33,6 +34,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;
+  held_copies& copies_;
   bool keeps_ = false;
 };
 

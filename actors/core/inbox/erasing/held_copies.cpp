@@ -51,9 +51,23 @@ void held_copies::erase_title(const wipe_order& x) {
              [this, id, done = x.confirms] { state_.out->tell_relay(shard_of(id), done); });
 }
 
-/// An event that becomes a dead letter during the pass goes through without_erased.
+void held_copies::note_deletions(const effect& x) {
+  for (auto& row : x.rows)
+    if (searching_ && row.value.empty())
+      deleted_.insert(row.key);
+}
+
+/// Waits for appends in flight, because reads do not see them.
 void held_copies::begin_pass() {
   searching_ = true;
+  if (io_.appends() == 0)
+    search_all();
+  else
+    io_.commit({}, [this] { search_all(); });
+}
+
+/// An event that becomes a dead letter during the pass goes through without_erased.
+void held_copies::search_all() {
   auto shard = shard_of(state_.id);
   search(keys::notices(shard), &erased_words::of_notice,
          [this, shard, served = unconfirmed_.size()] {
@@ -68,7 +82,7 @@ void held_copies::search(key_range rows, eraser erase, std::function<void()> the
   auto erase_page = [this, erase](const std::vector<row>& page) {
     effect change;
     for (auto& row : page)
-      if (auto now = (erased_.*erase)(row))
+      if (auto now = (erased_.*erase)(row); now && !deleted_.contains(row.key))
         change.put(row.key, *std::move(now));
     if (!change.empty())
       io_.commit(std::move(change), [] {});
@@ -78,6 +92,7 @@ void held_copies::search(key_range rows, eraser erase, std::function<void()> the
 
 void held_copies::end_pass(size_t served) {
   searching_ = false;
+  deleted_.clear();
   needed_until_ = state_.now.steady + under_way_for;
   for (; served != 0; --served, orders_.pop_front()) {
     auto& x = orders_.front();

@@ -27,6 +27,10 @@ public:
 
   void take(const wipe_order& x);
 
+  /// Call it with every append that deletes notices, events or dead letters. A pass may have read
+  /// such a row already, and must not write it again.
+  void note_deletions(const effect& x);
+
   /// A dead letter may be of an event that was read before the last orders.
   effect without_erased(const effect& rows_of_dispatcher) const;
 
@@ -40,6 +44,7 @@ private:
 
   void erase_title(const wipe_order& x);
   void begin_pass();
+  void search_all();
   void search(key_range rows, eraser erase, std::function<void()> then);
   void end_pass(size_t served);
 
@@ -47,7 +52,8 @@ private:
   inbox_io& io_;
   fifo<wipe_order> orders_;                                    ///< Not confirmed yet.
   std::set<std::pair<conversation_id, uint64_t>> unconfirmed_; ///< The same, by their outbox rows.
-  erased_words erased_; ///< The words of these, and of orders that were confirmed lately.
+  erased_words erased_;   ///< The words of these, and of orders that were confirmed lately.
+  std::set<key> deleted_; ///< During the current pass.
   std::chrono::microseconds needed_until_{};
   std::chrono::microseconds forget_at_{};
   bool searching_ = false;

@@ -86,6 +86,7 @@ void dispatcher_requests::pass_on(const waiting_request& x, webhook_id feed,
 
 void dispatcher_requests::on(const dispatcher_rows& x) {
   state_.use();
+  copies_.note_deletions(x.what);
   if (!state_.failed())
     io_.commit(copies_.without_erased(x.what),
                [this, token = x.token] { state_.out->webhooks.emplace_back(rows_written{token}); });

@@ -12,7 +12,7 @@ namespace parley::core {
 class dispatcher_requests {
 public:
   dispatcher_requests(inbox_state& state, inbox_io& io, settings_commands& settings,
-                      const held_copies& copies)
+                      held_copies& copies)
       : state_(state), io_(io), settings_(settings), copies_(copies) {
     // nop
   }
@@ -31,7 +31,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   settings_commands& settings_;
-  const held_copies& copies_;
+  held_copies& copies_;
 };
 
 } // namespace parley::core

@@ -23,6 +23,8 @@ struct holder : inbox_on_disk {
 
   void carry(actions&& out) override {
     confirmed += out.relays.size();
+    for (auto& x : out.loads)
+      x.latest = holds_other_shards; // Holds every read.
     write_and_read(out);
   }
 
@@ -70,6 +72,24 @@ BOOST_FIXTURE_TEST_CASE(an_event_that_is_refused_afterwards_brings_no_name_back,
   refused.what.put(letter(1), event_about("bob"));
   step(inbox_event{refused});
   BOOST_TEST(is_about(letter(1), deleted_name));
+}
+
+BOOST_FIXTURE_TEST_CASE(an_event_that_is_delivered_during_a_pass_stays_deleted, holder) {
+  auto delivered = keys::person_event(ada, {1}, 1);
+  auto waiting = keys::person_event(ada, {1}, 2);
+  put(delivered, event_about("bob"));
+  put(waiting, event_about("bob"));
+  holds_other_shards = true;
+  order("bob");
+  step(rows{held_rows.back()}); // The notices. Now the events have been read.
+  dispatcher_rows deletion;
+  deletion.what.erase(delivered);
+  step(inbox_event{deletion});
+  holds_other_shards = false;
+  step(rows{held_rows.back()});
+  BOOST_TEST(confirmed == 1u);
+  BOOST_TEST(is_about(waiting, deleted_name));
+  BOOST_TEST(!is_about(delivered, deleted_name));
 }
 
 BOOST_FIXTURE_TEST_CASE(orders_that_come_during_a_pass_share_the_next_one, holder) {
