@@ -24,6 +24,7 @@ INSTALLERS = ("web/test/install.sh && web/openapi/test/install.sh && web/openapi
               " && tests/node/push/install.sh && tools/sdk/python/install.sh"
               " && tools/manual/install.sh")
 SLOWEST = 20
+LINES_OF_FAILURE = 25
 CI_MINUTES = 75  # The static checks stop then, well before CI's limit of 90.
 
 phases: dict[str, float] = {}
@@ -109,6 +110,10 @@ def run_tests(*options: str) -> None:
             print(f"  {x.seconds:6.1f} {x.cpu:6.1f}  {x.name}")
         if any(x.skipped and x.name == "mls_vectors_test" for x in results):
             print("check: skipped the MLS vectors, because PARLEY_MLS_VECTORS names no folder")
+        for x in results:
+            if x.failure:
+                print(f"check: {x.name} failed; its output ends with")
+                print(*x.failure.splitlines()[-LINES_OF_FAILURE:], sep="\n")
 
 
 def check_one(name: str, arguments: list[str]) -> None:

@@ -43,6 +43,7 @@ class Result(NamedTuple):
     seconds: float
     cpu: float
     skipped: bool
+    failure: str  # The output of a test that failed.
 
 
 def tests(options: Sequence[str] = ()) -> list[Test]:
@@ -65,7 +66,9 @@ def results() -> list[Result]:
     """Returns the results of the last run."""
     cases = ElementTree.parse(REPORT).iter("testcase") if REPORT.exists() else ()
     return [Result(x.attrib["name"], float(x.attrib["time"]), cpu_of(x.attrib["name"]),
-                   x.find("skipped") is not None) for x in cases]
+                   x.find("skipped") is not None,
+                   "" if x.find("failure") is None else x.findtext("system-out", ""))
+            for x in cases]
 
 
 def cpu_of(name: str) -> float:
