@@ -64,7 +64,7 @@ void receipt_queue::send(queue& which) {
   which.at = which.ids.empty() ? never : state_.now.steady + limits::conversations_pause;
 }
 
-/// How far the user came, and what of it others may know: the table in docs/build/protocol.md. What
+/// How far the user came, and what of it others may know: the table in docs/build/receipts.md. What
 /// was delivered tells when a device is there, what was read tells what a person did.
 receipt receipt_queue::make(const list_entry& x) const {
   receipt result{state_.id, {}, {std::max(x.delivered, x.box.read_seq), x.box.read_seq}};
