@@ -27,14 +27,16 @@ bool is_loopback(const std::string& host) {
 namespace {
 
 std::string check_network(const std::string& text) {
-  return core::network::parse(text) ? "" : text + " is no address, as in 10.0.0.0/8";
+  return core::network::parse(text) ? ""
+                                    : text + " is not an IP address or network, such as 10.0.0.0/8";
 }
 
 constexpr auto any_port = "127.0.0.1:0";
 
-constexpr auto footer = R"(Every option is also a line of the file of options, and a variable of the
-environment: PARLEY_LISTEN for --listen. Those that name a file end in _FILE,
-as in PARLEY_TLS_KEY_FILE. Flags win over the file, and the file over the
+constexpr auto footer =
+  R"(Every option can also be set in the configuration file or as an environment
+variable: PARLEY_LISTEN for --listen. Variables that name a file end in _FILE,
+as in PARLEY_TLS_KEY_FILE. Flags override the file, and the file overrides the
 environment. --dev, --setup and --fixture are only flags.)";
 
 /// The file of options unless --config names one; empty if there is none.
@@ -63,7 +65,7 @@ bool add_node(const std::string& text, std::vector<cluster_node>& out) {
 /// What is wrong with the options of a cluster; empty if nothing is.
 std::string check_cluster(const node_options& x) {
   if (x.replace_lost && x.nodes.size() < 2)
-    return "--replace-lost wants --nodes to say where this node listens, and where the others do";
+    return "--replace-lost requires --nodes with the addresses of this node and the other nodes";
   auto& tls = x.between_nodes;
   if (!x.clustered()) {
     auto alone = x.nodes.empty() && !x.join && tls.authority.empty() && tls.certificate.empty()
@@ -76,14 +78,14 @@ std::string check_cluster(const node_options& x) {
   if (!x.nodes.empty() && !here)
     return "--nodes does not say where " + self + " (--node) listens";
   if (x.replicas != 3 && x.replicas != 5)
-    return "--replicas is 3 or 5: fewer do not survive the loss of one";
+    return "--replicas must be 3 or 5: fewer cannot survive the loss of a node";
   if (x.nodes.size() > 1 && !x.join && x.nodes.size() < x.replicas)
-    return "--nodes wants " + std::to_string(x.replicas)
+    return "--nodes must list " + std::to_string(x.replicas)
            + " nodes or more, one for each replica; or one, which others will join";
   if (x.join && x.nodes.size() < 2)
-    return "--join wants --nodes to say where this node listens, and where another one does";
+    return "--join requires --nodes with the addresses of this node and at least one other";
   if (tls.authority.empty() != tls.certificate.empty() || tls.authority.empty() != tls.key.empty())
-    return "--node-ca, --node-cert and --node-cert-key go together";
+    return "--node-ca, --node-cert and --node-cert-key must be given together";
   for (auto& node : x.nodes)
     if (!tls.enabled() && !is_loopback(node.at.host) && !x.allow_plaintext)
       return node.at.host
@@ -96,7 +98,7 @@ std::string check_cluster(const node_options& x) {
 /// node where the data was.
 std::string check_data_dir(const std::string& given, const options_file& file) {
   if (given.empty())
-    return "--data-dir is empty; say where everything is kept";
+    return "--data-dir is empty; specify a directory for the node's data";
   std::error_code ignored;
   auto [before, now] = file.value_of("data-dir");
   if (given != now || before == now || std::filesystem::exists(now, ignored)
@@ -113,8 +115,8 @@ bool read_address(const std::string& option, const std::string& text, bool anywh
   auto at = parse_listen_address(text);
   auto bare_ipv6 = std::count(text.begin(), text.end(), ':') > 1 && !text.starts_with('[');
   if (!at || bare_ipv6) {
-    std::cerr << "parleyd: " << option << " wants HOST:PORT, not '" << text << "'"
-              << (bare_ipv6 ? "; an IPv6 address stands in brackets, as in [::1]:7710\n" : "\n");
+    std::cerr << "parleyd: " << option << " must be HOST:PORT, not '" << text << "'"
+              << (bare_ipv6 ? "; an IPv6 address must be in brackets, as in [::1]:7710\n" : "\n");
     return false;
   }
   host = at->host;
@@ -125,7 +127,7 @@ bool read_address(const std::string& option, const std::string& text, bool anywh
             << (option == "--listen"       ? "give --tls-cert and --tls-key, or "
                 : option == "--web-listen" ? ""
                                            : "give --admin-cert and --admin-cert-key, or ")
-            << "add --allow-plaintext to listen there all the same (PARLEY_ALLOW_PLAINTEXT=yes)\n";
+            << "add --allow-plaintext to listen there anyway (PARLEY_ALLOW_PLAINTEXT=yes)\n";
   return false;
 }
 
@@ -160,10 +162,10 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   auto of_developer = has_flag("--dev") || has_flag("--dev=true");
   add_dev_options(app, out.dev);
   app.add_flag("--system")
-    ->description("Is the service of this machine: data in /var/lib/parley, options from "
+    ->description("Runs as the system service: data in /var/lib/parley, options from "
                   "/etc/parley.toml if that exists, else from /etc/parley/parley.toml")
     ->configurable(false);
-  auto config = app.set_config("--config", "", "Read options from FILE (TOML); flags win");
+  auto config = app.set_config("--config", "", "Reads options from FILE (TOML); flags override it");
   config->type_name("FILE");
   auto file = std::make_shared<options_file>(app, *config);
   app.config_formatter(file);
@@ -176,7 +178,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   std::vector<std::string> second;
   int token_days = limits::token_days;
   auto reserve_mib = out.disk_reserve_bytes >> 20;
-  app.add_option("--data-dir", data_dir, "Where everything is kept")
+  app.add_option("--data-dir", data_dir, "Directory for the node's data")
     ->type_name("DIR")
     ->capture_default_str();
   std::string data_key;
@@ -184,58 +186,61 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app
     .add_option(
       "--data-key", data_key,
-      "Encrypts rows and files in DIR, which has to be new or encrypted: a file with 64 hex "
-      "digits that only its owner can read")
+      "Key for encryption at rest: a file with 64 hex digits that only its owner can read. The "
+      "data directory must be new or already encrypted")
     ->type_name("FILE")
     ->check(CLI::ExistingFile); // An empty name would begin a plain directory.
   app
     .add_option("--old-data-key", old_data_key,
-                "To change it: the key until now, which opens nothing once the node has started")
+                "Previous data key, for key rotation; it no longer decrypts the data once the "
+                "node has started")
     ->type_name("FILE");
   app.add_option("--listen", listen, "Address for clients; port 0 takes a free one")
     ->type_name("HOST:PORT")
     ->capture_default_str();
   app
     .add_option("--admin-listen", admin_listen,
-                "Address for parleyctl, which needs the key in DIR/admin.key; 'none': nowhere")
+                "Address for parleyctl, which needs the key in DIR/admin.key; 'none' disables it")
     ->type_name("HOST:PORT")
     ->capture_default_str();
   auto http =
     app
-      .add_option(
-        "--http-listen", http_listen,
-        "Address for monitoring (/metrics, /healthz, /readyz) and the dashboard; 'none': nowhere")
+      .add_option("--http-listen", http_listen,
+                  "Address for monitoring (/metrics, /healthz, /readyz) and the dashboard; 'none' "
+                  "disables it")
       ->type_name("HOST:PORT")
       ->capture_default_str();
   app
     .add_option(
       "--admin-cert", out.admin_tls.certificate,
-      "Certificate for both of these addresses (PEM), which then speak only TLS 1.3. SIGHUP "
-      "reads it again")
+      "TLS certificate (PEM) for --admin-listen and --http-listen, which then require TLS 1.3. "
+      "SIGHUP reloads it")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
-  app.add_option("--admin-cert-key", out.admin_tls.key, "Key of that certificate (PEM)")
+  app.add_option("--admin-cert-key", out.admin_tls.key, "Private key of that certificate (PEM)")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
     .add_option("--advertise", out.advertise,
-                "Where clients of other nodes of the cluster find this one; by default the address "
-                "of --listen, unless that is a wildcard; 'none': nowhere")
+                "Client address of this node that other nodes advertise; by default the address "
+                "of --listen, unless that is a wildcard; 'none' disables it")
     ->type_name("HOST:PORT");
   app
     .add_option("--advertise-web", out.advertise_web,
-                "Where browsers find this node, as in https://chat1.example.org; by default the "
-                "address of --advertise; 'none': nowhere, as behind one balancer for all nodes")
+                "Public URL of this node for browsers, such as https://chat1.example.org; by "
+                "default the address of --advertise; use 'none' if all nodes are behind one "
+                "load balancer")
     ->type_name("URL");
   std::string web_listen;
   app
     .add_option("--web-listen", web_listen,
-                "One more address for browsers, in plain text: for a proxy on this machine")
+                "Additional address for browsers, without TLS, for a reverse proxy on this "
+                "machine")
     ->type_name("HOST:PORT");
   app
     .add_option("--trusted-proxy", out.trusted_proxies,
-                "A proxy before this node, or a network of them: who a client is stands in its "
-                "X-Forwarded-For; may be given several times")
+                "Address or network of a reverse proxy whose X-Forwarded-For header is trusted; "
+                "may be given several times")
     ->type_name("ADDRESS[/BITS]")
     ->check(check_network);
   app
@@ -246,18 +251,18 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->check(check_network);
   app
     .add_option("--webhook-ca", out.webhook_authorities,
-                "Certificates that vouch for receivers of webhooks, instead of the system's")
+                "CA certificates for verifying webhook endpoints, instead of the system's")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
     .add_option("--push-allow", out.push_networks,
-                "A network in which Web Push services may be, besides public addresses; may be "
-                "given several times")
+                "A network in which Web Push endpoints are allowed, besides public addresses; "
+                "may be given several times")
     ->type_name("ADDRESS[/BITS]")
     ->check(check_network);
   app
     .add_option("--push-ca", out.push_authorities,
-                "Certificates that vouch for providers of push notifications, instead of the "
+                "CA certificates for verifying push notification providers, instead of the "
                 "system's")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
@@ -272,75 +277,77 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->check(check_network);
   app
     .add_option("--link-preview-ca", out.preview_authorities,
-                "Certificates that vouch for the sites of link previews, instead of the system's")
+                "CA certificates for verifying the sites of link previews, instead of the "
+                "system's")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
     .add_option("--web-origin", out.web_origins,
-                "Whose pages may connect to this node besides its own, as in "
-                "https://app.example.org; may be given several times; *: all")
+                "Allowed origin (CORS) besides the node's own, such as https://app.example.org; "
+                "may be given several times; * allows all")
     ->type_name("URL")
     ->check(
       [](const std::string& text) { return text.empty() ? "" : core::fault_of_origin(text); });
   app
     .add_option("--tls-cert", out.tls.certificate,
-                "Certificate for clients, with those between it and its authority (PEM): they must "
-                "speak TLS 1.2 or 1.3. SIGHUP reads it again")
+                "TLS certificate chain (PEM) for clients, which must then use TLS 1.2 or 1.3. "
+                "SIGHUP reloads it")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
-  app.add_option("--tls-key", out.tls.key, "Key of that certificate (PEM)")
+  app.add_option("--tls-key", out.tls.key, "Private key of that certificate (PEM)")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app.add_flag("--tls-self-signed", out.tls.self_signed,
-               "For a trial: makes a certificate in DIR/tls.cert, with its key in DIR/tls.key, "
-               "unless they are there");
+               "For testing: creates a self-signed certificate in DIR/tls.cert and its key in "
+               "DIR/tls.key, unless they exist");
   app.add_flag("--allow-plaintext", out.allow_plaintext,
-               "Listen on an address other than loopback although connections are plain text");
+               "Allows listening without TLS on addresses other than loopback");
   app
     .add_option("--writing", writing,
-                "Who may write to whom in direct chats: anyone, or contacts only; the same on all "
+                "Who may send a user direct messages: anyone, or contacts only; the same on all "
                 "nodes of a cluster")
     ->check(CLI::IsMember({"anyone", "contacts"}))
     ->capture_default_str();
   app
     .add_option("--second-login", second,
-                "What becomes of a login while another device of its kind is online: coexist (by "
-                "default), replace-oldest or reject; the same on all nodes of a cluster")
+                "Policy for a login while another device of the same kind is online: coexist "
+                "(by default), replace-oldest or reject; the same on all nodes of a cluster")
     ->type_name("mobile|desktop|web|bot=POLICY,...")
     ->delimiter(',');
   app
     .add_option("--token-days", token_days,
-                "Days after which a device that was not used must give the password again; 0: "
-                "never; the same on all nodes of a cluster")
+                "Days of inactivity after which a device's token expires; 0: never; the same on "
+                "all nodes of a cluster")
     ->check(CLI::Range(0, 36500))
     ->capture_default_str();
-  app.add_flag("--no-chat", out.no_chat, "Shows browsers no web chat at /");
+  app.add_flag("--no-chat", out.no_chat, "Disables the web chat at /");
   app.add_flag("--no-compression", out.no_compression,
                "Sends lists and pages uncompressed over HTTP and WebSocket");
   app.add_flag("--search", out.search,
-               "Indexes the words of messages from now on, so that users can search; each costs a "
+               "Enables full-text search of new messages; each indexed word takes one database "
                "row; the same on all nodes of a cluster");
   app
     .add_flag("--search-prefixes", out.search_prefixes,
-              "Also indexes the beginnings of words, so that users can search as they type; this "
-              "about doubles the rows; the same on all nodes of a cluster")
+              "Also indexes word prefixes, so that users can search as they type; this roughly "
+              "doubles the index; the same on all nodes of a cluster")
     ->needs("--search");
   app.add_flag("--sealed", out.sealed,
-               "Lets users turn on end-to-end encryption (beta), which hooks, search and backends "
-               "cannot read; what is sealed works without it; the same on all nodes of a cluster");
+               "Lets users turn on end-to-end encryption (sealed conversations, beta), which "
+               "hides content from hooks, search and backends; conversations that are already "
+               "sealed work without it; the same on all nodes of a cluster");
   add_period(app, "--keep-for", out.keep.seconds,
-             "Time after which messages are let go, as in 12h or 90d; by default never; the same "
-             "on all nodes of a cluster");
+             "Retention period after which messages are deleted, such as 12h or 90d; by default "
+             "never; the same on all nodes of a cluster");
   app
     .add_option(
       "--keep-messages", out.keep.messages,
-      "Messages of a conversation beyond which the oldest are let go, changes not counted; "
-      "0: none are; the same on all nodes of a cluster")
+      "Maximum number of messages kept per conversation, not counting changes to them; the "
+      "oldest are deleted first; 0: unlimited; the same on all nodes of a cluster")
     ->capture_default_str();
   add_safety_options(app, out);
   app.add_flag("--notices", out.notices,
-               "Keeps a feed of who was away when something was written, for push services; the "
-               "same on all nodes of a cluster");
+               "Keeps a feed of users who were away when a message arrived, for your own push "
+               "service; the same on all nodes of a cluster");
   add_issuer_options(app, out.issuer);
   app
     .add_option("--sign-in-url", out.sign_in_url,
@@ -351,20 +358,21 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                ? ""
                : "must begin with https:// or http://";
     });
-  app.add_option("--connections", out.connections, "Connections of clients at a time")
+  app
+    .add_option("--connections", out.connections, "Maximum number of concurrent client connections")
     ->check(CLI::Range(size_t{1}, limits::connections))
     ->capture_default_str();
   app
     .add_option("--connections-per-address", out.connections_per_address,
-                "Of them from one address, or from one network of 64 bits of IPv6")
+                "Maximum number of connections from one IP address or one IPv6 /64 network")
     ->check(CLI::Range(size_t{1}, limits::connections))
     ->capture_default_str();
   app.add_flag("--limit-loopback", out.limit_loopback,
-               "Bound connections, wrong passwords and new accounts from this machine like those "
-               "from others");
+               "Also applies the limits on connections, failed logins and registrations to "
+               "loopback clients");
   app
     .add_option("--user-rate", out.user_rate,
-                "Requests a second that a user may send to this node; 0: any number")
+                "Rate limit per user on this node, in requests per second; 0: unlimited")
     ->check(CLI::Range(0u, 1'000'000u))
     ->capture_default_str();
   app
@@ -383,32 +391,34 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 "Free MiB below which writes are refused (storage_full)")
     ->check(CLI::Range(uint64_t{0}, UINT64_MAX >> 20))
     ->capture_default_str();
-  app.add_option("--file-limit", out.file_mib, "MiB that one file may have")
+  app.add_option("--file-limit", out.file_mib, "Maximum size of a file, in MiB")
     ->check(CLI::Range(uint64_t{1}, limits::file_bytes_max >> 20))
     ->capture_default_str();
-  app.add_option("--file-quota", out.user_files_mib, "MiB that all files of a user may have")
+  app.add_option("--file-quota", out.user_files_mib, "File storage quota per user, in MiB")
     ->check(CLI::Range(uint64_t{1}, uint64_t{1} << 40))
     ->capture_default_str();
   app
     .add_option("--file-grace", out.file_grace_seconds,
-                "Seconds after which a file that no message names is deleted")
+                "Seconds after which a file that no message refers to is deleted")
     ->check(CLI::Range(uint64_t{1}, uint64_t{1} << 30))
     ->capture_default_str();
   add_object_options(app, out.objects);
   auto cache = app
                  .add_option("--cache", out.cache_mib,
-                             "MiB for recently read blocks; by default at most an eighth of the "
-                             "memory that the node may use")
+                             "Size of the block cache, in MiB; by default at most an eighth of "
+                             "the memory that the node may use")
                  ->check(CLI::Range(uint64_t{0}, UINT64_MAX >> 20))
                  ->capture_default_str();
   std::vector<std::string_view> levels;
   levels.reserve(log::levels.size());
   for (auto& [name, level] : log::levels)
     levels.push_back(name);
-  app.add_option("--log-level", out.log_level, "How much to log (parleyctl log changes it)")
+  app.add_option("--log-level", out.log_level, "Log level (parleyctl log changes it at run time)")
     ->check(CLI::IsMember(levels))
     ->capture_default_str();
-  app.add_option("--log-format", out.log_format, "How: a line of logfmt, or a JSON object")
+  app
+    .add_option("--log-format", out.log_format,
+                "Log format: one logfmt line or one JSON object per event")
     ->check(CLI::IsMember({"logfmt", "json"}))
     ->capture_default_str();
   app.add_option("--log-file", out.log_file, "Where to log besides standard error")
@@ -419,30 +429,32 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->capture_default_str();
   app
     .add_option("--nodes", nodes,
-                "At a node's first start in a cluster: the nodes that make it (this one alone, if "
-                "others will join it), where each listens for the others, and what may fail "
-                "together with it")
+                "At a node's first start in a cluster: the cluster's nodes (only this one, if "
+                "others will join it), each with its address for other nodes and its "
+                "availability zone")
     ->type_name("NUMBER=HOST:PORT[/ZONE],...")
     ->delimiter(',');
   app.add_flag("--join", out.join,
-               "At the first start: the cluster is there already and will let this node in "
+               "At the first start: joins an existing cluster, which must admit this node "
                "(parleyctl cluster join)");
   app.add_flag("--replace-lost", out.replace_lost,
-               "With an empty data directory where the cluster knows one: takes a new number and "
-               "replaces the lost node. A new cluster then begins only when all --nodes are up");
-  app.add_option("--replicas", out.replicas, "Of everything, in a cluster that begins: 3 or 5")
+               "If this node is a known member but its data directory is empty, takes a new "
+               "number and replaces the lost node. A new cluster then starts only when all "
+               "--nodes are up");
+  app.add_option("--replicas", out.replicas, "Replication factor of a new cluster: 3 or 5")
     ->default_str(std::to_string(out.replicas));
   app
     .add_option("--cluster-key", out.cluster_key,
-                "File with a key of 64 hex digits a line, the same on all nodes")
+                "File with the cluster's shared keys, one key of 64 hex digits per line, the "
+                "same on all nodes")
     ->type_name("FILE");
   app
     .add_option("--node-ca", out.between_nodes.authority,
-                "Certificate that signed those of all nodes (PEM)")
+                "CA certificate that signed the certificates of all nodes (PEM)")
     ->type_name("FILE");
   app.add_option("--node-cert", out.between_nodes.certificate, "Certificate of this node (PEM)")
     ->type_name("FILE");
-  app.add_option("--node-cert-key", out.between_nodes.key, "Key of that certificate (PEM)")
+  app.add_option("--node-cert-key", out.between_nodes.key, "Private key of that certificate (PEM)")
     ->type_name("FILE");
   cli::refuse_octal_numbers(app);
   try {
@@ -484,15 +496,15 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     return 2;
   }
   if (out.admin_tls.certificate.empty() != out.admin_tls.key.empty()) {
-    std::cerr << "parleyd: --admin-cert and --admin-cert-key go together\n";
+    std::cerr << "parleyd: --admin-cert and --admin-cert-key must be given together\n";
     return 2;
   }
   auto operators_anywhere = out.allow_plaintext || out.admin_tls.enabled();
   out.logins.token_life = std::chrono::hours{24} * token_days;
   for (auto& x : second)
     if (!add_second_login(x, out.logins)) {
-      std::cerr << "parleyd: --second-login wants KIND=POLICY with a kind of mobile, desktop, web, "
-                   "bot and a policy of coexist, replace-oldest, reject, not '"
+      std::cerr << "parleyd: --second-login must be KIND=POLICY with a kind of mobile, desktop, "
+                   "web, bot and a policy of coexist, replace-oldest, reject, not '"
                 << x << "'\n";
       return 2;
     }
@@ -507,7 +519,8 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   out.admin = admin_listen != "none";
   auto& tls = out.tls;
   if (tls.certificate.empty() != tls.key.empty() || (tls.self_signed && !tls.key.empty())) {
-    std::cerr << "parleyd: --tls-cert and --tls-key go together, and not with --tls-self-signed\n";
+    std::cerr << "parleyd: --tls-cert and --tls-key must be given together, and not with "
+                 "--tls-self-signed\n";
     return 2;
   }
   if (!web_listen.empty()
@@ -529,17 +542,17 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   auto& web = out.advertise_web;
   if (!web.empty() && web != "none"
       && ((!web.starts_with("https://") && !web.starts_with("http://")) || web.ends_with('/'))) {
-    std::cerr << "parleyd: --advertise-web wants http://HOST[:PORT] or https://HOST[:PORT], not '"
+    std::cerr << "parleyd: --advertise-web must be http://HOST[:PORT] or https://HOST[:PORT], not '"
               << web << "'\n";
     return 2;
   }
   if (!out.advertise.empty() && out.advertise != "none" && !parse_address(out.advertise)) {
-    std::cerr << "parleyd: --advertise wants HOST:PORT, not '" << out.advertise << "'\n";
+    std::cerr << "parleyd: --advertise must be HOST:PORT, not '" << out.advertise << "'\n";
     return 2;
   }
   for (auto& x : nodes)
     if (!add_node(x, out.nodes)) {
-      std::cerr << "parleyd: --nodes wants NUMBER=HOST:PORT[/ZONE], each number once, not '" << x
+      std::cerr << "parleyd: --nodes must be NUMBER=HOST:PORT[/ZONE], each number once, not '" << x
                 << "'\n";
       return 2;
     }

@@ -68,7 +68,8 @@ void add_dev_options(CLI::App& app, dev_options& out) {
         "Runs a node for development: its data is temporary, it ignores PARLEY_* variables, and it captures webhooks and pushes")
       ->configurable(false)
       ->disable_flag_override();
-  app.add_option("--setup", out.setup, "Begins with this setup file, as parleyctl apply reads it")
+  app
+    .add_option("--setup", out.setup, "Applies this setup file at startup, as parleyctl apply does")
     ->type_name("FILE")
     ->check(CLI::ExistingFile)
     ->configurable(false)
@@ -76,7 +77,8 @@ void add_dev_options(CLI::App& app, dev_options& out) {
   app
     .add_flag(
       "--fixture", out.is_fixture,
-      "For tests: takes free ports, has no sample, prints one line of JSON, and ends with its standard input")
+      "For tests: uses free ports, creates no sample data, prints one line of JSON, and exits "
+      "when standard input closes")
     ->configurable(false)
     ->needs(dev);
 }
@@ -86,7 +88,8 @@ void settle_dev_options(const CLI::App& app, node_options& out) {
     if (x->count() != 0 && !is_for_development(x->get_single_name()))
       throw CLI::ValidationError{
         "--" + x->get_single_name()
-        + " does not go with --dev, which runs one node with temporary data in plain text, and calls only this machine"};
+        + " cannot be used with --dev, which runs one node with temporary data in plain text, "
+          "and calls only this machine"};
   for (auto name : {"--admin-listen", "--http-listen"})
     if (app.count(name) != 0 && app[name]->as<std::string>() == "none")
       throw CLI::ValidationError{name, "--dev needs this address; port 0 takes a free one"};

@@ -84,12 +84,12 @@ private:
   void check_quote(std::string_view rest) const {
     for (auto quote : typographic_quotes)
       if (rest.starts_with(quote))
-        refuse(std::string{quote} + " is no quote here; use \"");
+        refuse(std::string{quote} + " is not a valid quotation mark; use \"");
   }
 
   void check_end(std::string_view rest) const {
     if (!rest.empty() && std::string_view{" \t=],#"}.find(rest.front()) == std::string_view::npos)
-      refuse("something stands right behind a closing quote; a quote within quotes is \\\"");
+      refuse("unexpected text after a closing quote; write a quote within quotes as \\\"");
   }
 
   std::string take_literal(std::string_view& rest) const {
@@ -176,7 +176,8 @@ std::vector<CLI::ConfigItem> options_file::from_config(std::istream& in) const {
     };
     if (CLI::detail::trim(line).starts_with('[')) {
       if (line != "[parleyd]" && CLI::detail::to_lower(line) != "[default]")
-        refuse("there is no section " + line + "; options need none, or stand under [parleyd]");
+        refuse("there is no section " + line
+               + "; options must be at the top level or under [parleyd]");
       continue;
     }
     auto option = whole_option(line, lines, number);
@@ -186,7 +187,7 @@ std::vector<CLI::ConfigItem> options_file::from_config(std::istream& in) const {
     for (auto& item : ConfigBase::from_config(one)) {
       auto put_back = [&strings](std::string& x) { return strings.put_back(x); };
       if (!put_back(item.name) || !std::ranges::all_of(item.inputs, put_back))
-        refuse("something stands beside a string in quotes; the items of a list need commas");
+        refuse("unexpected text next to a quoted string; separate list items with commas");
       if (auto wrong = add(std::move(item), first); !wrong.empty())
         refuse(wrong);
     }

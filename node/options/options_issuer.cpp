@@ -12,12 +12,12 @@ namespace parley {
 void add_issuer_options(CLI::App& app, issuer_options& out) {
   app
     .add_option("--jwt-jwks", out.key_set,
-                "The key set (JWKS) of the identity provider whose JSON Web Tokens log users in. "
-                "The node follows its changes")
+                "The key set (JWKS) of the identity provider whose JSON Web Tokens log users "
+                "in. The node follows key rotation")
     ->type_name("URL|FILE");
   app
     .add_option("--jwt-ca", out.authorities,
-                "Certificates that vouch for the URL of --jwt-jwks, instead of the system's")
+                "CA certificates for verifying the URL of --jwt-jwks, instead of the system's")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
@@ -29,21 +29,23 @@ void add_issuer_options(CLI::App& app, issuer_options& out) {
     ->check(CLI::IsMember(
       {"HS256", "HS384", "HS512", "RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "EdDSA"}));
   app.add_option("--jwt-issuer", out.rules.issuer,
-                 "The issuer (iss) that tokens must name; by default any");
+                 "Required issuer (iss) of tokens; by default any");
   app.add_option(
     "--jwt-audience", out.rules.audience,
-    "The audience (aud) that tokens must name; without it, tokens that name one are refused");
+    "Required audience (aud) of tokens; without this option, tokens that have an audience are "
+    "refused");
   app
     .add_option(
       "--jwt-party", out.rules.parties,
-      "An app whose tokens log in, as their azp or client_id names it; none admits tokens "
-      "that name no app. With it, tokens need no aud. May be given several times")
+      "Authorized party (azp or client_id) whose tokens are accepted; 'none' accepts tokens "
+      "without one. With this option, tokens need no aud. May be given several times")
     ->type_name("APP");
   app.add_option("--jwt-claim", out.rules.claim, "The claim that names the user")
     ->capture_default_str();
   app.add_flag(
     "--jwt-ids", out.rules.ids,
-    "That claim is the app's id of the user, such as auth0|64f1, and the node derives the name");
+    "Treats that claim as your app's user id, such as auth0|64f1, and derives the user name "
+    "from it");
   app
     .add_option(
       "--jwt-tenant-claim", out.tenant_claim,
@@ -53,10 +55,10 @@ void add_issuer_options(CLI::App& app, issuer_options& out) {
 
 std::string check_issuer_options(const issuer_options& x) {
   if (!x.key_set.empty() && (!x.key_file.empty() || !x.algorithm.empty()))
-    return "--jwt-jwks takes the place of --jwt-key and --jwt-algorithm: each key of a set has its "
-           "own algorithm";
+    return "--jwt-jwks cannot be used with --jwt-key and --jwt-algorithm: each key of a set has "
+           "its own algorithm";
   if (x.key_file.empty() != x.algorithm.empty())
-    return "--jwt-key and --jwt-algorithm need each other";
+    return "--jwt-key and --jwt-algorithm must be given together";
   if (!x.key_set.empty()
       && (x.rules.issuer.empty() || (x.rules.audience.empty() && x.rules.parties.empty())))
     return "--jwt-jwks needs --jwt-issuer and --jwt-audience or --jwt-party, because providers sign "

@@ -15,7 +15,7 @@ void add_object_options(CLI::App& app, object_options& out) {
   app
     .add_option(
       "--backup-key", out.backup_key,
-      "Encrypts cluster backups: a file like that of --cluster-key, the same on all nodes")
+      "Encryption key for cluster backups, in the format of --cluster-key; the same on all nodes")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   app
@@ -27,17 +27,20 @@ void add_object_options(CLI::App& app, object_options& out) {
   app
     .add_option(
       "--files-key", out.files_key,
-      "Encrypts the files there: a file like that of --cluster-key, the same on all nodes")
+      "Encryption key for the files in --files, in the format of --cluster-key; the same on all "
+      "nodes")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
-  app.add_option("--file-cache", out.file_cache_mib, "MiB of those files that stay on this disk")
+  app
+    .add_option("--file-cache", out.file_cache_mib,
+                "Size of the local disk cache for --files, in MiB")
     ->check(CLI::Range(uint64_t{0}, uint64_t{1} << 30))
     ->capture_default_str();
   app
     .add_option(
       "--restore", out.restore,
-      "At the first start: loads this node's shards from the newest cluster backup there and "
-      "the changes shipped since; the same on all founders")
+      "At the first start: restores this node's shards from the newest cluster backup in TARGET "
+      "and any continuous backup after it; the same on all founding nodes")
     ->type_name("TARGET")
     ->check(is_target);
   cli::add_restore_moments(app, "--restore-", out.restore_before, out.restore_moment,
@@ -47,7 +50,8 @@ void add_object_options(CLI::App& app, object_options& out) {
 
 std::string check_object_options(const object_options& x, bool is_encrypted) {
   if (!x.files.empty() && is_encrypted && x.files_key.empty())
-    return "--files needs --files-key on a node with --data-key, or the files would be plain";
+    return "--files needs --files-key on a node with --data-key, or the files would be "
+           "unencrypted";
   if (x.files.empty() && !x.files_key.empty())
     return "--files-key needs --files";
   if (x.restore.empty() && x.restore_before != 0)

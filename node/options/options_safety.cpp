@@ -25,7 +25,8 @@ void read_reserved_names(const std::string& file, std::vector<std::string>& out)
     else if (auto name = normalize_name(word))
       out.push_back(*std::move(name));
     else
-      throw CLI::ValidationError{"--reserve-names", word.append(" is no name, in ").append(file)};
+      throw CLI::ValidationError{"--reserve-names",
+                                 word.append(" is not a valid user name, in ").append(file)};
 }
 
 std::string check_not_months(const std::string& given) {
@@ -55,27 +56,30 @@ void add_safety_options(CLI::App& app, node_options& out) {
              "Time after which a dissolved room is deleted; by default never; the same on all "
              "nodes of a cluster");
   add_period(app, "--keep-reports", out.keep_reports,
-             "Time for which a case and its evidence are kept after the decision; by default 30d");
-  app.add_option("--audit-days", out.audit_days, "Days for which lines stay in the audit log")
+             "Retention period of a moderation case and its evidence after the decision; by "
+             "default 30d");
+  app.add_option("--audit-days", out.audit_days, "Retention period of the audit log, in days")
     ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max / 86400))
     ->capture_default_str();
   app
     .add_option("--keep-addresses", out.keep_addresses,
-                "Whether users are shown from which address each of their devices logged in")
+                "Whether users can see the IP address from which each of their devices logged in")
     ->type_name("yes|no")
     ->default_str("yes");
   app
     .add_option("--strangers", out.strangers.at_first,
-                "New people whom an account that registered by itself may reach in a day, in its "
-                "first 30 days; 0: any number")
+                "Number of new people that a self-registered account may contact per day in its "
+                "first 30 days; 0: unlimited")
     ->check(CLI::Range(uint32_t{0}, limits::strangers_max))
     ->capture_default_str();
-  app.add_option("--strangers-later", out.strangers.later, "The same, after these 30 days")
+  app
+    .add_option("--strangers-later", out.strangers.later,
+                "The limit of --strangers after the first 30 days")
     ->check(CLI::Range(uint32_t{0}, limits::strangers_max))
     ->capture_default_str();
   app.add_flag("--confine", out.strangers.confine,
-               "Ends registration, and confines all users to the conversations that backends open; "
-               "the same on all nodes of a cluster");
+               "Disables registration, and restricts all users to the conversations that "
+               "backends open; the same on all nodes of a cluster");
   app.add_flag("--directory", out.strangers.directory,
                "Lets users list themselves in a public directory, and search it; the same on all "
                "nodes of a cluster");

@@ -19,7 +19,7 @@ void add_self_description(CLI::App& to, section in, generators more) {
     throw CLI::Success{};
   };
   to.add_option_function<std::string>("--generate", print,
-                                      "Prints a page for man, or the completion for a shell")
+                                      "Prints a man page or a shell completion script")
     ->check(CLI::IsMember(more))
     ->configurable(false);
 }

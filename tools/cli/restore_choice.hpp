@@ -15,8 +15,8 @@ CLI::Option* add_restore_choice(CLI::App& to, const std::string& name, Choice& o
   return to
     .add_option_function<std::string>(
       name, take,
-      "A copy runs beside its original and changes nothing of it; a takeover replaces the original "
-      "and fences it")
+      "A copy runs alongside the original deployment without changing it; a takeover replaces "
+      "the original and fences it (stops it from writing)")
     ->check(CLI::IsMember({"copy", "takeover"}));
 }
 
@@ -34,9 +34,10 @@ void add_restore_moments(CLI::App& to, const std::string& prefix, Time& before, 
   };
   auto newest =
     add(prefix + "before", before,
-        "Takes the newest backup or shipped moment before this time, as in 2026-12-29T06:00Z");
+        "Uses the newest backup or recovery point before this time, such as 2026-12-29T06:00Z");
   add(prefix + "moment", moment,
-      "Takes this second of a continuous backup, or names the nearest one that works")
+      "Point-in-time recovery: uses exactly this second of a continuous backup, or reports the "
+      "nearest one available")
     ->excludes(newest);
 }
 

@@ -19,7 +19,7 @@ auto add_s3_options(CLI::App& to, S3& out) {
       add("--s3-url", out.url, "URL", "Address of the S3 store, as in https://s3.example.org"),
       "PARLEY_S3_URL"},
     std::pair{add("--s3-region", out.region, "TEXT",
-                  "Its region; with --s3-credentials, AWS_REGION comes before the default")
+                  "S3 region; with --s3-credentials, AWS_REGION overrides the default")
                 ->default_str("us-east-1"),
               "PARLEY_S3_REGION"},
     std::pair{add("--s3-key-file", out.key_file, "FILE",
@@ -33,10 +33,10 @@ auto add_s3_options(CLI::App& to, S3& out) {
     std::pair{add("--s3-role", out.role, "ARN", "Assumes this role with the key or credentials"),
               "PARLEY_S3_ROLE"},
     std::pair{
-      add("--s3-external-id", out.external_id, "TEXT", "The external id that this role demands"),
+      add("--s3-external-id", out.external_id, "TEXT", "External id that --s3-role requires"),
       "PARLEY_S3_EXTERNAL_ID"},
     std::pair{add("--s3-ca", out.authorities, "FILE",
-                  "Certificates that vouch for the store, instead of the system's")
+                  "CA certificates for verifying the S3 store, instead of the system's")
                 ->check(CLI::ExistingFile),
               "PARLEY_S3_CA_FILE"}};
 }

@@ -21,12 +21,11 @@ struct connect_options {
   void add_to(CLI::App& app) {
     app
       .add_option("--connect", nodes,
-                  "Nodes, HOST:PORT[,HOST:PORT...]; ws:// or wss:// before them: by WebSocket")
+                  "Node addresses, HOST:PORT[,HOST:PORT...]; prefix ws:// or wss:// to use "
+                  "WebSocket")
       ->capture_default_str();
-    app.add_flag("--tls", tls, "Speaks TLS with them, and trusts the system's authorities");
-    app
-      .add_option("--tls-ca", authority,
-                  "Speaks TLS, and trusts what the certificates in this file signed (PEM)")
+    app.add_flag("--tls", tls, "Uses TLS with the system's CA certificates");
+    app.add_option("--tls-ca", authority, "Uses TLS with the CA certificates in this file (PEM)")
       ->type_name("FILE")
       ->check(CLI::ExistingFile);
   }
@@ -38,7 +37,7 @@ struct connect_options {
     websocket = sealed || nodes.starts_with("ws://");
     out = parse_addresses(websocket ? nodes.substr(nodes.find("//") + 2) : nodes, client_port);
     if (out.empty())
-      return {ec::malformed, "--connect: " + nodes + " is no HOST:PORT"};
+      return {ec::malformed, "--connect: " + nodes + " is not a valid HOST:PORT"};
     if (websocket && !sealed && (tls || !authority.empty()))
       return {ec::malformed, "--connect: ws:// is plain text; with TLS it is wss://"};
     return sealed || tls || !authority.empty() ? core::tls_context::trust(authority, how)

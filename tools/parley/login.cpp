@@ -82,7 +82,7 @@ status login::retry(const status& why) {
     client::options with;
     with.tokens = tokens_;
     if (auto done = ask_credentials(with); !done.ok())
-      return {why.code, "no token for this node, or it is worth nothing any more; " + done.text};
+      return {why.code, "no token for this node, or it is no longer valid; " + done.text};
     if (with.jwt.empty())
       client_->start(with.password);
     else

@@ -25,11 +25,11 @@ namespace {
 
 constexpr int bad_options = 2;
 
-constexpr auto footer = R"(Without a command it is a chat: type /help there.
+constexpr auto footer = R"(Without a command parley starts an interactive chat; type /help there.
 
 The password comes from --password-file, else from the environment variable
 PARLEY_PASSWORD, else it is asked for. It is needed once: the token that the
-node gives for it is kept in --state-dir, readable by you only.)";
+node returns is kept in --state-dir, readable by you only.)";
 
 std::filesystem::path default_state_dir() {
   if (auto config = std::getenv("XDG_CONFIG_HOME"); config != nullptr && *config != 0)
@@ -42,7 +42,7 @@ std::filesystem::path default_state_dir() {
 time_span read_time(const std::string& text) {
   if (auto found = parse_time(text))
     return *found;
-  throw CLI::ValidationError(text + ": a time is as 2026-11-30 or '2026-11-30 14:05'");
+  throw CLI::ValidationError(text + ": a time must look like 2026-11-30 or '2026-11-30 14:05'");
 }
 
 void add_times(CLI::App& to, options& result) {
@@ -58,7 +58,7 @@ void add_duration(CLI::App& to, const char* name, uint32_t& seconds, const char*
   auto read = [&seconds](const std::string& x) {
     auto found = parse_duration(x);
     if (!found)
-      throw CLI::ValidationError(x + ": a time is as 90s, 10m, 2h or 7d");
+      throw CLI::ValidationError(x + ": a time must look like 90s, 10m, 2h or 7d");
     seconds = *found;
   };
   to.add_option_function<std::string>(name, read, help);
@@ -120,7 +120,7 @@ void add_target(CLI::App& to, options& result) {
 options parse_options(int argc, char** argv) {
   options result;
   result.state_dir = default_state_dir();
-  CLI::App app{"Talks through a Parley node.", "parley"};
+  CLI::App app{"Command-line chat client for Parley.", "parley"};
   app.footer(footer);
   cli::add_self_description(app, cli::section::commands);
   app.fallthrough();
@@ -134,13 +134,13 @@ options parse_options(int argc, char** argv) {
   app.add_option("--jwt-file", result.jwt_file,
                  "File with a JSON Web Token, instead of a password");
   app.add_option("--token-file", result.token_file,
-                 "File with a token, as a node makes one for its services, instead of a password");
+                 "File with a Parley token, such as a service token, instead of a password");
   app.add_option(
     "--state-dir", result.state_dir,
     "Where tokens and keys are kept; by default $XDG_CONFIG_HOME/parley or ~/.config/parley");
-  app.add_option("--device", result.device, "Word that tells this device from your others");
+  app.add_option("--device", result.device, "Name that distinguishes this device from your others");
   std::string kind;
-  app.add_option("--kind", kind, "What this device is: mobile, desktop, web or bot")
+  app.add_option("--kind", kind, "Device type: mobile, desktop, web or bot")
     ->check(CLI::IsMember({"mobile", "desktop", "web", "bot"}));
   app.add_option("--timeout", result.timeout, "Seconds to wait for an answer")
     ->check(CLI::PositiveNumber)
@@ -157,25 +157,26 @@ options parse_options(int argc, char** argv) {
     });
     return command;
   };
-  add("register", "Makes the account", action::register_account, "cli");
+  add("register", "Creates the account", action::register_account, "cli");
   auto send = add("send", "Sends a text and waits until it is stored", action::send, "cli");
   add_target(*send, result);
   send->add_option("text", result.text, "The text; - reads standard input")->required();
-  send->add_option("--reply-to", result.reply_to, "The number of the message that it answers");
-  send->add_option("--mention", result.mentions, "Names of members that are to notice");
-  send->add_flag("--mention-all", result.mention_all, "All members are to notice");
+  send->add_option("--reply-to", result.reply_to, "The number of the message to reply to");
+  send->add_option("--mention", result.mentions, "Names of members to mention");
+  send->add_flag("--mention-all", result.mention_all, "Mentions all members");
   send->add_option("--thread", result.thread,
-                   "The number of the message in whose thread it replies");
-  send->add_option("--attach", result.attachments, "A file that goes with the text; up to 10 times")
+                   "Replies in the thread of the message with this number");
+  send->add_option("--attach", result.attachments, "A file to attach; may be given up to 10 times")
     ->allow_extra_args(false);
-  send->add_flag("--json", result.json, "Prints the place as JSON");
-  send->add_flag("--grow", result.growing, "With -: others read along while the input comes");
+  send->add_flag("--json", result.json, "Prints the message's position as JSON");
+  send->add_flag("--grow", result.growing,
+                 "With -: streams standard input as it arrives (a growing message)");
   for (auto [name, help, kind, text] :
-       {std::tuple{"edit", "Changes what a message of yours says", wire::revision_kind::edit,
-                   "What it says from now on"},
-        std::tuple{"recall", "Takes a message back", wire::revision_kind::recall, ""},
+       {std::tuple{"edit", "Edits one of your messages", wire::revision_kind::edit, "The new text"},
+        std::tuple{"recall", "Deletes (recalls) a message for everyone",
+                   wire::revision_kind::recall, ""},
         std::tuple{"react", "Reacts to a message", wire::revision_kind::react, "How"},
-        std::tuple{"unreact", "Takes a reaction back", wire::revision_kind::unreact, "Which"}}) {
+        std::tuple{"unreact", "Removes a reaction", wire::revision_kind::unreact, "Which"}}) {
     auto change = add(name, help, action::change_message, "cli");
     change->preparse_callback([&result, kind = kind](size_t) { result.revision = kind; });
     add_target(*change, result);
@@ -183,45 +184,49 @@ options parse_options(int argc, char** argv) {
     if (*text != 0)
       change->add_option("text", result.text, text)->required();
   }
-  auto hide =
-    add("hide", "Shows a message to you no more, on any device", action::hide_message, "cli");
+  auto hide = add("hide", "Hides a message on all your devices", action::hide_message, "cli");
   add_target(*hide, result);
   hide->add_option("seq", result.from, "The message's number")->required();
-  auto room = add("room", "Makes a room, or changes one", action::change_room, "cli");
+  auto room = add("room", "Creates or changes a room", action::change_room, "cli");
   room->add_option("change", result.word, std::string{room_changes})->required();
-  room->add_option("words", result.with.words, "As the change wants them");
+  room->add_option("words", result.with.words, "Arguments of the change");
   room->add_option("--room", result.room, "The room: its id, or the start of id or title");
-  room->add_option("--minutes", result.with.minutes, "Of mute")
+  room->add_option("--minutes", result.with.minutes, "For mute: duration in minutes")
     ->check(CLI::Range(uint64_t{1}, uint64_t{1} << 32));
   uint64_t days = 0;
-  room->add_option("--days", days, "Of keep: after which messages are let go; by default never")
+  room
+    ->add_option("--days", days,
+                 "For keep: days after which messages are deleted; by default never")
     ->check(CLI::Range(uint64_t{0}, limits::retention_seconds_max / day_seconds));
   room->add_option("--messages", result.with.keep.messages,
-                   "Of keep: the last ones that stay; by default all");
-  room->add_flag("--live", result.with.live, "Of create: what is written there is not stored");
+                   "For keep: number of newest messages to keep; by default all");
+  room->add_flag("--live", result.with.live, "For create: a live room, which stores no messages");
   room->add_flag("--sealed", result.with.sealed,
                  "With create, the room is encrypted end to end from its first message");
   add_duration(*room, "--for", result.with.ban_for,
-               "Of ban: how long, as 2h or 7d; by default for ever");
-  add_duration(*room, "--wipe", result.with.wipe, "Of ban: recalls what they wrote in that time");
-  room->add_option("--reason", result.with.reason, "Of ban: for admins, and for who is banned");
-  room->add_option("--limit", result.limit, "Of log: entries")
+               "For ban: duration, such as 2h or 7d; by default permanent");
+  add_duration(*room, "--wipe", result.with.wipe,
+               "For ban: recalls the users' messages from this recent period");
+  room->add_option("--reason", result.with.reason,
+                   "For ban: the reason, shown to admins and the banned user");
+  room->add_option("--limit", result.limit, "For log: number of entries")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
-  room->add_flag("--json", result.json, "Of log and link: one JSON object per line");
+  room->add_flag("--json", result.json, "For log and link: one JSON object per line");
   auto members = add("members", "Prints who is in a room", action::members, "cli");
   members->add_option("--room", result.room, "The room: its id, or the start of id or title")
     ->required();
   members->add_flag("--json", result.json, "One JSON object per line");
   std::string member_list = "members";
-  members->add_option("which", member_list, "Or who came last first, asks, is invited, is banned")
+  members
+    ->add_option("which", member_list,
+                 "Lists the newest members, join requests, invitations or bans instead")
     ->check(CLI::IsMember({"members", "newest", "asking", "invited", "banned"}));
   add("invitations",
       "Prints the rooms to which you are invited; room join accepts, room leave declines",
       action::invitations, "cli")
     ->add_flag("--json", result.json, "One JSON object per line");
-  auto privacy =
-    add("privacy", "Prints, or changes, what others may do to you", action::privacy, "cli");
+  auto privacy = add("privacy", "Prints or changes your privacy settings", action::privacy, "cli");
   privacy->add_option("words", result.with.words,
                       "write|add|mention everybody|contacts|nobody, or receipts on|off");
   privacy->add_flag("--json", result.json, "As JSON");
@@ -240,9 +245,10 @@ options parse_options(int argc, char** argv) {
     ->allow_extra_args(false);
   report->add_option("--about", result.about, "The name of a user to report");
   report->footer(std::string{report_discloses});
-  auto keys =
-    add("keys", "Sets up this device for sealed conversations, or prints your fingerprint",
-        action::keys, "cli");
+  auto keys = add("keys",
+                  "Sets up this device for end-to-end encrypted (sealed) conversations, or prints "
+                  "your fingerprint",
+                  action::keys, "cli");
   keys
     ->add_option("change", result.word,
                  "create: prints a new recovery key; add: takes yours, from --recovery-key-file or "
@@ -250,12 +256,15 @@ options parse_options(int argc, char** argv) {
     ->check(CLI::IsMember({"create", "add", "replace"}));
   add_target(*keys, result);
   keys->footer("With --to or --room it prints who can read that conversation.");
-  auto seal = add("seal", "Encrypts a conversation end to end, for good", action::seal, "cli");
+  auto seal = add("seal", "Turns on end-to-end encryption for a conversation, permanently",
+                  action::seal, "cli");
   add_target(*seal, result);
   seal->footer(std::string{what_is_protected} + "\n" + std::string{what_is_not_protected});
-  add_target(*add("repair", "Makes new keys for a sealed conversation that this device cannot read",
-                  action::repair, "cli"),
-             result);
+  add_target(
+    *add("repair",
+         "Creates new keys for an encrypted (sealed) conversation that this device cannot read",
+         action::repair, "cli"),
+    result);
   auto verify =
     add("verify", "Prints somebody's fingerprint, or confirms the one that they gave you",
         action::verify, "cli");
@@ -269,48 +278,53 @@ options parse_options(int argc, char** argv) {
   broadcast->add_option("--counter", result.counter,
                         "Repeats the broadcast that was printed with this number");
   add("import",
-      "Makes an account without a password, or one more device of it, as a service, and "
-      "prints its token",
+      "Creates an account without a password, or adds a device to it, and prints its token; for "
+      "services",
       action::import_account, "cli")
     ->add_option("name", result.to, "A user's name")
     ->required();
-  auto notices = add("notices", "Prints who was away when something was written, as a service",
-                     action::notices, "cli");
-  notices->add_flag("--follow", result.follow, "Goes on as more come");
+  auto notices =
+    add("notices", "Prints the users who were away when a message arrived; for services",
+        action::notices, "cli");
+  notices->add_flag("--follow", result.follow, "Keeps printing new notices");
   auto send_file =
     add("send-file", "Sends a file and waits until it is stored", action::send_file, "cli");
   add_target(*send_file, result);
   send_file->add_option("path", result.path, "The file")->required()->check(CLI::ExistingFile);
-  send_file->add_flag("--json", result.json, "Prints the place as JSON");
-  auto save = add("save", "Writes the file of a message; goes on where an earlier try ended",
-                  action::save, "cli");
+  send_file->add_flag("--json", result.json, "Prints the message's position as JSON");
+  auto save =
+    add("save", "Downloads a message's file; resumes an interrupted download", action::save, "cli");
   add_target(*save, result);
   save->add_option("seq", result.from, "The message's number")->required();
-  save->add_option("path", result.path, "Where to")->required();
-  save->add_option("--index", result.index, "Which of its attachments, from 0 on");
-  auto listen = add("listen", "Prints messages as they come; a new device starts with the next",
-                    action::listen, "listen");
+  save->add_option("path", result.path, "Destination path")->required();
+  save->add_option("--index", result.index, "Index of the attachment, starting at 0");
+  auto listen =
+    add("listen", "Prints messages as they arrive; a new device starts with the next message",
+        action::listen, "listen");
   listen->add_flag("--json", result.json, "One JSON object per line");
-  listen->add_flag("--pieces", result.growing, "With --json: also the pieces of growing messages")
+  listen
+    ->add_flag("--pieces", result.growing,
+               "With --json: also prints the chunks of streaming (growing) messages")
     ->needs("--json");
-  listen->add_option("--count", result.count, "Ends after so many messages");
-  listen->add_option("--seconds", result.seconds, "Ends after so long");
+  listen->add_option("--count", result.count, "Exits after this many messages");
+  listen->add_option("--seconds", result.seconds, "Exits after this many seconds");
   auto history = add("history", "Prints old messages", action::history, "cli");
   add_target(*history, result);
-  history->add_option("--from", result.from, "First place; by default the last --limit ones");
+  history->add_option("--from", result.from,
+                      "Number of the first message; by default prints the last --limit messages");
   add_times(*history, result);
   history->add_option("--limit", result.limit, "Messages")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
   history->add_flag("--json", result.json, "One JSON object per line");
-  auto list = add("list", "Prints your conversations: pinned ones, then the last used first",
+  auto list = add("list", "Prints your conversations: pinned first, then by latest activity",
                   action::list, "cli");
   list->alias("conversations");
   list->add_flag("--json", result.json, "One JSON object per line");
   list->add_flag("--unread", result.unread, "Only those with something unread");
   list->add_flag_callback(
     "--hidden", [&result] { result.list = wire::conversation_list::hidden; }, "Those you hid");
-  auto conversation = add("conversation", "Changes what a conversation is to you",
+  auto conversation = add("conversation", "Pins, mutes or hides a conversation for you",
                           action::change_conversation, "cli");
   std::string setting;
   uint64_t minutes = 0;
@@ -318,7 +332,8 @@ options parse_options(int argc, char** argv) {
     ->required()
     ->check(CLI::IsMember({"pin", "unpin", "mute", "unmute", "hide", "show"}));
   add_target(*conversation, result);
-  conversation->add_option("--minutes", minutes, "Of mute; by default it does not end");
+  conversation->add_option("--minutes", minutes,
+                           "For mute: duration in minutes; by default unlimited");
   auto readers = add("readers", "Prints who has read a message", action::readers, "cli");
   add_target(*readers, result);
   readers->add_option("seq", result.from, "The message's number")->required();
@@ -331,10 +346,12 @@ options parse_options(int argc, char** argv) {
                                                         {"asked", wire::contact_list::asked},
                                                         {"blocked", wire::contact_list::blocked}};
   contacts
-    ->add_option("which", result.contacts, "Or those whom you asked, who asked you, whom you block")
+    ->add_option("which", result.contacts,
+                 "Lists sent requests, received requests or blocked users instead")
     ->transform(CLI::CheckedTransformer(lists));
   contacts->add_flag("--json", result.json, "One JSON object per line");
-  auto contact = add("contact", "Changes what is between you and somebody", action::contact, "cli");
+  auto contact =
+    add("contact", "Manages a contact, a contact request or a block", action::contact, "cli");
   const std::map<std::string, wire::contact_change> changes{
     {"request", wire::contact_change::request}, {"withdraw", wire::contact_change::withdraw},
     {"accept", wire::contact_change::accept},   {"reject", wire::contact_change::reject},
@@ -356,37 +373,37 @@ options parse_options(int argc, char** argv) {
       "cli")
     ->add_option("who", result.visibility, "contacts, everyone or nobody")
     ->transform(CLI::CheckedTransformer(whom));
-  add("devices", "Prints your devices, used last first", action::devices, "cli")
+  add("devices", "Prints your devices, most recently used first", action::devices, "cli")
     ->add_flag("--json", result.json, "One JSON object per line");
-  auto revoke =
-    add("revoke", "Logs devices out: their tokens are worth nothing", action::revoke, "cli");
+  auto revoke = add("revoke", "Logs devices out and revokes their tokens", action::revoke, "cli");
   std::vector<std::string> revoked;
   revoke->add_option("devices", revoked, "As `devices` prints them");
   revoke->add_flag("--others", result.others, "All but this one");
   add("password", "Changes your password; all your other devices are logged out",
       action::change_password, "cli")
     ->add_option("--new-password-file", result.new_password_file,
-                 "File whose first line is the new one; without it you are asked");
-  auto profile = add("profile", "Prints how somebody wants to be shown, or changes how you do",
-                     action::profile, "cli");
+                 "File whose first line is the new password; by default prompts for it");
+  auto profile =
+    add("profile", "Prints a user's profile, or changes yours", action::profile, "cli");
   profile->add_option("name", result.to, "A user's name; by default you");
   profile->add_flag("--json", result.json, "As JSON");
   for (auto [option, to, help] :
-       {std::tuple{"--display-name", &result.display_name, "How you want to be called"},
-        std::tuple{"--avatar", &result.avatar, "Where your picture is"}})
+       {std::tuple{"--display-name", &result.display_name, "Your display name"},
+        std::tuple{"--avatar", &result.avatar, "URL of your profile picture"}})
     profile->add_option(option, *to, help)->excludes(profile->get_option("name"));
   auto search =
     add("search", "Prints messages with all words of a text, newest first", action::search, "cli");
   search->add_option("--to", result.to, "In the chat with this user");
   search->add_option("--room", result.room, "In this room: its id, or its title");
-  search->add_option("text", result.text, "The words; without --to and --room anywhere")
+  search
+    ->add_option("text", result.text,
+                 "Words to search for; without --to or --room, searches all conversations")
     ->required();
-  search->add_option("--limit", result.limit, "Messages of each conversation")
+  search->add_option("--limit", result.limit, "Maximum number of messages per conversation")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
   search->add_flag("--json", result.json, "One JSON object per line");
-  auto online =
-    add("online", "Prints for each day of UTC how long you were online", action::online, "cli");
+  auto online = add("online", "Prints your time online per day (UTC)", action::online, "cli");
   online->add_option("name", result.to, "A user's name; service accounts may ask for others");
   add_times(*online, result);
   online->add_flag("--json", result.json, "Days and sessions, as one JSON object per line");
@@ -423,7 +440,7 @@ options parse_options(int argc, char** argv) {
   for (auto& x : revoked) {
     auto id = parse_device(x);
     if (!id)
-      fail(x + ": a device is 16 hexadecimal digits");
+      fail(x + ": a device must be 16 hexadecimal digits");
     result.revoked.push_back(*id);
   }
   if (result.what == action::revoke && result.revoked.empty() == !result.others)

@@ -54,7 +54,7 @@ status find_new_password(const options& how, std::string& out) {
   if (!typed)
     return {ec::wrong_credentials, "no new password: use --new-password-file"};
   if (ask_secret("Once more") != typed)
-    return {ec::wrong_credentials, "that was not twice the same"};
+    return {ec::wrong_credentials, "the passwords do not match"};
   out = *std::move(typed);
   return {};
 }

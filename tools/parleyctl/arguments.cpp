@@ -37,7 +37,9 @@ std::string check_conversation(const std::string& text) {
 std::string check_sha256(const std::string& text) {
   auto hash = from_hex(text);
   return hash && hash->size() == limits::file_hash_bytes ? ""
-                                                         : text + " is no SHA-256 of 64 digits";
+                                                         : text
+                                                             + " is not a SHA-256 hash of 64 "
+                                                               "hexadecimal digits";
 }
 
 namespace {
@@ -58,7 +60,8 @@ std::string to_seconds(std::string& text) {
            + std::to_string(30 * count) + "d for months of 30 days";
   auto known = units.find(unit);
   if (wrong != std::errc{} || known == units.end())
-    return "\"" + text + "\" is no period: write a whole number and s, m, h or d, as in 30m or 7d";
+    return "\"" + text
+           + "\" is not a duration: write a whole number and s, m, h or d, as in 30m or 7d";
   if (count == 0 || count > limits::retention_seconds_max / known->second)
     return text + " is not between 1s and "
            + std::to_string(limits::retention_seconds_max / units.at("d")) + "d";
@@ -87,13 +90,13 @@ CLI::Option* add_tenant(CLI::App& to, std::string& out, const char* help) {
 }
 
 CLI::App* ask_first(CLI::App* command, options& out, decltype(options::warning) warning) {
-  command->add_flag("--yes", out.yes, "Does not ask first at a terminal");
+  command->add_flag("--yes", out.yes, "Skips the confirmation prompt");
   return command->preparse_callback(
     [&out, warning = std::move(warning)](size_t) { out.warning = warning; });
 }
 
 void add_reason(CLI::App& to, std::string& out) {
-  add_text(to, "--reason", out, limits::order_reason_bytes, "Why, for the audit log");
+  add_text(to, "--reason", out, limits::order_reason_bytes, "Reason to record in the audit log");
 }
 
 } // namespace parley::ctl

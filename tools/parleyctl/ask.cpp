@@ -105,7 +105,7 @@ private:
     frame kept{bytes};
     auto x = admin::decode_reply(kept);
     if (!x)
-      return give(failed, "the answer makes no sense");
+      return give(failed, "the node's response is invalid");
     if (auto error = std::get_if<admin::error>(&x->body))
       return give(failed, explain(*error), error->code);
     if (x->number == greeting && std::holds_alternative<admin::welcome>(x->body)) {

@@ -36,13 +36,13 @@ namespace parley::ctl {
 namespace {
 
 constexpr auto footer =
-  R"(A node makes its key at its first start and keeps it in DATA-DIR/admin.key.
+  R"(A node creates its key at its first start and keeps it in DATA-DIR/admin.key.
 
 Exit status:
-  0  done
-  1  the node refused, or it failed; one line says why
+  0  success
+  1  the command was refused or failed; one line says why
   2  bad usage
-  3  nobody listens there, or there was no answer in time)";
+  3  the node is unreachable, or the request timed out)";
 
 /// Help that fits a narrow terminal.
 class narrow_help final : public CLI::Formatter {
@@ -90,7 +90,7 @@ void add_node_options(CLI::App& app, options& out, bool& tls) {
         if (text != "all")
           out.at->push_back({std::stoull(text)});
       },
-      "Has the node pass the command on to this node of its cluster, or to all")
+      "Forwards the command to this node of the cluster, or to all nodes")
     ->type_name("NUMBER|all")
     ->check([](const std::string& text) {
       return text == "all"
@@ -99,8 +99,8 @@ void add_node_options(CLI::App& app, options& out, bool& tls) {
                ? ""
                : text + " is neither a node's number nor all";
     });
-  app.add_flag("--admin-tls", tls, "Speaks TLS, to a node with --admin-cert");
-  app.add_option("--admin-ca", out.authority, "Speaks TLS, and trusts only these certificates")
+  app.add_flag("--admin-tls", tls, "Uses TLS, for a node with --admin-cert");
+  app.add_option("--admin-ca", out.authority, "Uses TLS and trusts only these CA certificates")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
 }
@@ -108,7 +108,7 @@ void add_node_options(CLI::App& app, options& out, bool& tls) {
 void settle_node(options& out, const std::string& key_file, bool tls) {
   auto node = parse_address(out.node_text, admin_port);
   if (!node)
-    throw command_failed{bad_usage, "--node: " + out.node_text + " is no HOST:PORT"};
+    throw command_failed{bad_usage, "--node: " + out.node_text + " is not a valid HOST:PORT"};
   if (tls || !out.authority.empty())
     if (auto read = core::tls_context::trust(out.authority, out.trust); !read.ok())
       throw command_failed{bad_usage, read.text};
@@ -130,7 +130,7 @@ std::filesystem::path key_of_node() {
 options parse_options(int argc, char** argv) {
   options result;
   auto key_file = key_of_node().string();
-  CLI::App app{"Looks after a Parley node.", "parleyctl"};
+  CLI::App app{"Administers a Parley node or cluster.", "parleyctl"};
   app.formatter(std::make_shared<narrow_help>());
   app.footer(footer);
   app.fallthrough();
@@ -165,9 +165,10 @@ options parse_options(int argc, char** argv) {
       result.job = [words = text(app)](const options&) { return print(words); };
     });
   };
-  add_text("manual", "This page, for man: parleyctl manual | man -l -",
+  add_text("manual", "Prints the man page: parleyctl manual | man -l -",
            [](const CLI::App& x) { return cli::manual_of(x, cli::section::administration); });
-  add_text("completion", "For bash: source <(parleyctl completion)", cli::bash_completion);
+  add_text("completion", "Prints bash completion: source <(parleyctl completion)",
+           cli::bash_completion);
   cli::add_self_description(app, cli::section::administration);
   cli::refuse_octal_numbers(app);
   cli::read_environment_only_when_selected(app);

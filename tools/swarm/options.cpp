@@ -46,7 +46,7 @@ leaves in DATA-DIR/service.token; without it they register with a password.
 Unless --service-token names the file, the node must prove that it knows the
 token before it is sent.
 
-Exit status: 0 all promises kept, 1 one was not: the report says which, 2 the run
+Exit status: 0 all guarantees held, 1 one was violated (see the report), 2 the run
 could not start.)";
 
 } // namespace
@@ -54,26 +54,26 @@ could not start.)";
 options parse_options(int argc, char** argv) {
   options result;
   client::connect_options connect;
-  CLI::App app{"Many bots that talk through parleyd and check every delivery.", "parley-swarm"};
+  CLI::App app{"Load generator for parleyd that verifies every delivery.", "parley-swarm"};
   app.footer(footer);
   cli::add_self_description(app, cli::section::commands);
   connect.add_to(app);
-  app.add_option("--scenario", result.scenario, "What the users do")
+  app.add_option("--scenario", result.scenario, "Load scenario (see below)")
     ->check(CLI::IsMember({"pairs", "rooms", "offline", "storm", "mixed", "idle", "import"}))
     ->capture_default_str();
   app.add_option("--users", result.users, "Accounts, each with a connection")
     ->check(CLI::Range(size_t{2}, most_accounts))
     ->capture_default_str();
-  app.add_option("--seconds", result.seconds, "Length of the load; SIGUSR1 ends it sooner")
+  app.add_option("--seconds", result.seconds, "Duration of the load; SIGUSR1 ends it sooner")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
-  app.add_option("--rate", result.rate, "Messages per second of all together; 0: no limit")
+  app.add_option("--rate", result.rate, "Total messages per second; 0: unlimited")
     ->check(CLI::NonNegativeNumber)
     ->capture_default_str();
   app.add_option("--window", result.window, "Unacknowledged messages per sender")
     ->check(CLI::Range(size_t{1}, limits::credit_sends))
     ->capture_default_str();
-  app.add_option("--size", result.size, "Bytes of a text")
+  app.add_option("--size", result.size, "Message size, in bytes")
     ->check(CLI::Range(size_t{32}, limits::text_bytes))
     ->capture_default_str();
   app.add_option("--room-size", result.room_size, "Members of a room")
@@ -82,22 +82,26 @@ options parse_options(int argc, char** argv) {
   app.add_option("--publishers", result.publishers, "Members of a room who write")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
-  app.add_option("--absent", result.absent, "Members besides who are in each room and never come")
+  app.add_option("--absent", result.absent, "Additional members of each room who never connect")
     ->check(CLI::Range(size_t{0}, limits::members_per_room - 3))
     ->capture_default_str();
   app.add_option("--stay", result.stay, "Seconds between two reconnects of a user, in a storm")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
-  app.add_option("--drain-seconds", result.drain_seconds, "Patience after the load")
+  app
+    .add_option("--drain-seconds", result.drain_seconds,
+                "Seconds to wait for outstanding deliveries after the load")
     ->check(CLI::PositiveNumber)
     ->capture_default_str();
   app.add_option("--service-token", result.service_token, "File with the service account's token")
     ->capture_default_str();
-  app.add_option("--tag", result.tag, "Word in all names; by default a random one");
-  app.add_flag("--in-json", result.in_json, "Bots speak JSON, over ws:// or wss://");
+  app.add_option("--tag", result.tag, "Tag included in all names; by default random");
+  app.add_flag("--in-json", result.in_json, "Bots use the JSON protocol, over ws:// or wss://");
   app.add_flag("--gather-acks", result.gather_acks, "Bots acknowledge in batches, as apps do");
-  app.add_option("--json", result.json, "Writes the result here; - is standard output");
-  app.add_option("--html", result.html, "Writes the result as a page with plots here, likewise");
+  app.add_option("--json", result.json,
+                 "Writes the result as JSON to this file; - is standard output");
+  app.add_option("--html", result.html,
+                 "Writes an HTML report with plots to this file; - is standard output");
   cli::refuse_octal_numbers(app);
   try {
     app.parse(argc, argv);

@@ -68,7 +68,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_looked_into_is_refused_in_a_line) {
   BOOST_TEST(refused(ctl_offline({"store", "stats", dir}), "is used by a node; stop that first"));
   node.kill();
   BOOST_TEST(refused(ctl_offline({"store", "check", place.path()}), "holds no Parley store"));
-  BOOST_TEST(refused(ctl_offline({"store", "dump", dir, "ada"}), "is no id of a conversation", 2));
+  BOOST_TEST(refused(ctl_offline({"store", "dump", dir, "ada"}), "is not a conversation id", 2));
   BOOST_TEST(
     refused(ctl_offline({"store", "dump", dir, "ada,bob"}), "has no conversation ada,bob"));
   std::ofstream{dir / "rocksdb" / "CURRENT"} << "nonsense";

@@ -128,7 +128,8 @@ status script::carry_out() {
 
 status script::log_in() {
   if (how_.what != action::listen && !turn_.take(std::chrono::duration<double>{how_.timeout}))
-    return {ec::retry, "another command is at work as this device; --device WORD makes another"};
+    return {ec::retry,
+            "another command is running as this device; use --device WORD for a separate device"};
   auto create = how_.what == action::register_account;
   if (auto done = login_.start(create, true); !done.ok())
     return done;

@@ -79,7 +79,7 @@ int create(const options& how, const backup_words& words) {
 std::string check_keep(const std::string& text) {
   auto is_count = !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
   if (!is_count)
-    return "\"" + text + "\" is no count: this is a number of backups, not a period";
+    return "\"" + text + "\" is not a count: give a number of backups, not a duration";
   return {};
 }
 
@@ -198,14 +198,15 @@ int restore(const options& how, const backup_words& words) {
 // -- the command line --------------------------------------------------------------------
 
 void add_plan_options(CLI::App& to, backup_words& words) {
-  to.add_option("--rate", words.rate, "MiB a second that each node reads at most; 0: any")
+  to.add_option("--rate", words.rate, "Read rate limit per node, in MiB per second; 0: unlimited")
     ->check(CLI::Range(uint64_t{0}, uint64_t{1} << 20))
     ->capture_default_str();
-  to.add_option("--keep", words.keep, "Then deletes all but so many of the newest; 0 keeps all")
+  to.add_option("--keep", words.keep,
+                "Keeps this many of the newest backups and deletes the rest; 0 keeps all")
     ->check(check_keep)
     ->capture_default_str();
   to.add_flag("--allow-missing-files", words.allow_missing_files,
-              "Makes it even if files of users are lost");
+              "Creates the backup even if users' files are missing");
 }
 
 /// Adds what parleyctl needs to read a target itself. The variables are those of parleyd.
@@ -218,7 +219,7 @@ void add_target_options(CLI::App& to, backup_words& words) {
 }
 
 void add_choice_options(CLI::App& to, backup_words& words) {
-  to.add_option("--number", words.number, "Which one; the last unless it is given");
+  to.add_option("--number", words.number, "Backup number; by default the latest");
   cli::add_restore_moments(to, "--", words.before, words.moment, wire::read_moment);
   add_data_key(to, words.data_key);
   add_target_options(to, words);
@@ -228,7 +229,7 @@ void add_choice_options(CLI::App& to, backup_words& words) {
 
 void add_backup_commands(CLI::App& to, options& out) {
   auto words = std::make_shared<backup_words>();
-  auto backup = to.add_subcommand("backup", "Makes, checks and restores backups");
+  auto backup = to.add_subcommand("backup", "Creates, verifies and restores backups");
   backup->fallthrough();
   backup->require_subcommand(1);
   using job = int (*)(const options&, const backup_words&);
@@ -245,42 +246,48 @@ void add_backup_commands(CLI::App& to, options& out) {
     command->add_option("TARGET", words->directory, "A directory, or s3://BUCKET/PREFIX");
     return command;
   };
-  auto made = add("create", "Makes one while clients write; a directory is on the nodes' machines",
-                  create, create_cluster_backup);
+  auto made =
+    add("create", "Creates an online backup; a directory is a path on the nodes' machines", create,
+        create_cluster_backup);
   made->add_flag("--cluster", words->cluster,
-                 "Backs up the whole cluster; without TARGET as the schedule says");
+                 "Backs up the whole cluster; by default to the schedule's target");
   add_plan_options(*made, *words);
-  auto scheduled = add("schedule", "Has the cluster back itself up from now on",
-                       schedule_cluster_backups, schedule_cluster_backups);
-  add_time(*scheduled, "--every", words->every, "The time between two backups, as in 6h");
+  auto scheduled = add("schedule", "Schedules automatic cluster backups", schedule_cluster_backups,
+                       schedule_cluster_backups);
+  add_time(*scheduled, "--every", words->every, "Interval between backups, such as 6h");
   scheduled->add_flag("--continuous", words->continuous,
-                      "Also ships all changes within seconds, so that any moment can be restored");
-  scheduled->add_flag("--off", words->off, "Ends the schedule; the backups stay");
+                      "Also uploads all changes within seconds, for point-in-time recovery");
+  scheduled->add_flag("--off", words->off, "Removes the schedule; existing backups are kept");
   add_plan_options(*scheduled, *words);
-  add_target_options(*add("list", "Shows what there is; without TARGET as the cluster knows it",
-                          list, list_cluster_backups),
+  add_target_options(*add("list", "Lists backups; without TARGET, those known to the cluster", list,
+                          list_cluster_backups),
                      *words);
-  auto verified = add("verify", "Checks that it is whole; without TARGET the node does it", verify,
-                      verify_cluster_backup);
+  auto verified =
+    add("verify", "Verifies a backup's integrity; without TARGET, the node runs the check", verify,
+        verify_cluster_backup);
   verified->add_flag("--allow-missing-files", words->allow_missing_files,
-                     "Accepts it even if it lacks files of users");
-  verified->add_option("--scratch", words->scratch, "Has room for one shard; by default /var/tmp")
+                     "Accepts the backup even if users' files are missing");
+  verified
+    ->add_option("--scratch", words->scratch,
+                 "Temporary directory with space for one shard; by default /var/tmp")
     ->type_name("DIR");
   add_choice_options(*verified, *words);
-  auto restored = add("restore", "Puts one into an empty directory, and checks it there", restore,
-                      restore_cluster_backup);
+  auto restored =
+    add("restore", "Restores a backup into an empty directory and verifies the result", restore,
+        restore_cluster_backup);
   restored->get_option("TARGET")->required();
-  restored->add_option("DATA-DIR", words->to, "For a node to start in")->required();
+  restored->add_option("DATA-DIR", words->to, "Data directory to restore into")->required();
   restored->add_flag("--alone", words->alone,
-                     "Of a node of a cluster: makes a node on its own of it");
+                     "Restores the backup of a cluster node as a standalone node");
   cli::add_restore_choice(*restored, "--as", words->choice);
   add_choice_options(*restored, *words);
-  backup->add_subcommand("cancel", "Ends the backups and verifications that run")
+  backup->add_subcommand("cancel", "Cancels running backups and verifications")
     ->fallthrough()
     ->callback([&out] { out.job = cancel_backups; });
   auto takeover = backup->add_subcommand(
-    "take-over", "Makes a restored deployment replace its original, and fences that");
-  takeover->fallthrough()->add_flag("--yes", words->yes, "Does not ask first");
+    "take-over", "Makes a restored deployment replace its original, and fences the original "
+                 "(stops it from writing)");
+  takeover->fallthrough()->add_flag("--yes", words->yes, "Skips the confirmation prompt");
   takeover->callback(
     [&out, words] { out.job = [words](const options& how) { return take_over(how, *words); }; });
 }

@@ -56,7 +56,8 @@ private:
     if (x)
       return {x->status, x->body};
     if (x.error() == httplib::Error::SSLServerVerification)
-      return {0, "its certificate is not for this name, or of nobody whom this machine trusts"};
+      return {0, "its certificate is not for this name, or is not signed by a CA that this "
+                 "machine trusts"};
     return {0, "nobody answers: " + httplib::to_string(x.error())};
   }
 
@@ -66,7 +67,7 @@ private:
     if (x.text.find("--trusted-proxy") != std::string::npos)
       return "start the node with --trusted-proxy and the address of the proxy";
     if (x.status == 421)
-      return "the node takes this name for another host: start it with --trusted-proxy";
+      return "the node does not recognize this host name: start it with --trusted-proxy";
     if (x.status != 200 || x.text.find("parleyd") == std::string::npos)
       return "no Parley node answers here, but something with status " + std::to_string(x.status);
     return {};
@@ -75,7 +76,7 @@ private:
   static std::string foreign(const probe_result& x) {
     if (x.status == 200)
       return {};
-    return "the node takes its own pages for foreign ones: the proxy must pass Host (nginx: "
+    return "the node treats its own pages as cross-origin: the proxy must pass Host (nginx: "
            "proxy_set_header Host $host;)";
   }
 
@@ -135,9 +136,9 @@ int run(const options& how, const std::string& url) {
 void add_check_web(CLI::App& to, options& out) {
   auto url = std::make_shared<std::string>();
   auto command = to.add_subcommand(
-    "check-web", "Looks at a node as browsers do, and names what its proxy lacks");
+    "check-web", "Tests a node as a browser would, and reports reverse proxy problems");
   command->fallthrough();
-  command->add_option("URL", *url, "As in https://chat.example.org")->required();
+  command->add_option("URL", *url, "Public URL, such as https://chat.example.org")->required();
   command->callback(
     [url, &out] { out.job = [url](const options& how) { return run(how, *url); }; });
 }

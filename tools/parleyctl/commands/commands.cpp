@@ -22,7 +22,7 @@ namespace {
 std::string read_node(const std::string& text, join_node& out) {
   auto node = parse_node(text);
   if (!node)
-    return text + " is no NUMBER=HOST:PORT[/ZONE]";
+    return text + " is not a valid NUMBER=HOST:PORT[/ZONE]";
   out = {node->id, node->at, node->zone};
   return {};
 }
@@ -51,7 +51,7 @@ std::string check_message(const std::string& text) {
 }
 
 std::string check_device(const std::string& text) {
-  return parse_hex<device_id>(text) ? "" : text + " is no id of 16 digits";
+  return parse_hex<device_id>(text) ? "" : text + " is not an id of 16 hexadecimal digits";
 }
 
 CLI::Option* add_number(CLI::App& to, const char* name, uint64_t& out, uint64_t least,
@@ -100,13 +100,13 @@ std::string warn_of_removing_node(const options& how) {
 } // namespace
 
 commands::commands(CLI::App& app, options& out) : out_(out) {
-  add(app, "status", "How the node is, and the others of its cluster",
+  add(app, "status", "Shows the status of the node and its cluster",
       [this] { ask_all_nodes(admin::ask_status{}); });
   add_actors(app);
   add_inspect(app);
   add_trace(app);
   add_orders(app);
-  add(app, "drain", "Sends clients elsewhere and takes no new ones; the node stays up",
+  add(app, "drain", "Moves clients to other nodes and accepts no new ones; the node keeps running",
       [this] { out_.question = admin::start_drain{}; });
   add_keys(app);
   add_renew(app);
@@ -124,7 +124,8 @@ CLI::App* commands::add_to_user(CLI::App& to, const char* name, const char* help
   auto added = add(to, name, help, [this, what] {
     out_.question = admin::give_command{user_named(out_, said_.name), what()};
   });
-  added->add_option("USER", said_.name, "A name, or id: and the app's id or the internal one")
+  added
+    ->add_option("USER", said_.name, "User name, or id:ID with the app's or the internal user id")
     ->required()
     ->check(check_user);
   return added;
@@ -142,7 +143,8 @@ void commands::ask_all_nodes(admin::request_body what) {
 }
 
 void commands::add_conversation(CLI::App& to) {
-  to.add_option("CONVERSATION", said_.id, "Its id, key:KEY, or USER,USER for a direct chat")
+  to.add_option("CONVERSATION", said_.id,
+                "Conversation id, key:KEY, or USER,USER for a direct chat")
     ->required()
     ->check(check_conversation);
 }
@@ -162,40 +164,42 @@ void commands::add_actors(CLI::App& app) {
     out_.question = admin::list_workers{said_.kind, of, static_cast<admin::worker_order>(sort),
                                         said_.limit, static_cast<uint32_t>(seconds * 1000)};
   };
-  auto list = add(app, "actors", "Who is at work, and how much",
+  auto list = add(app, "actors", "Lists running actors and their load",
                   [this, question] { question(said_.list_over); });
-  auto top =
-    add(app, "top", "The same, with rates and latencies, again and again", [this, question] {
-      question(said_.top_over);
-      out_.job = run_top;
-      out_.for_all_nodes = !out_.json; // Scripts add the rates of the nodes up themselves.
-    });
+  auto top = add(app, "top", "Shows a live view of actors, rates and latencies", [this, question] {
+    question(said_.top_over);
+    out_.job = run_top;
+    out_.for_all_nodes = !out_.json; // Scripts add the rates of the nodes up themselves.
+  });
   for (auto to : {list, top}) {
-    to->add_option("--kind", said_.kind, "Only these, as session, room, inbox, shard, journal");
+    to->add_option("--kind", said_.kind,
+                   "Only actors of this kind, such as session, room, inbox, shard or journal");
     to->add_option("--of", said_.name,
-                   "Only those of this user or key:KEY, or whose id begins with it");
-    to->add_option("--sort", said_.sort, "The most of this first")
+                   "Only actors of this user or key:KEY, or with this id prefix");
+    to->add_option("--sort", said_.sort, "Sorts by this column, highest first")
       ->check(CLI::IsMember(std::vector<std::string>{admin::worker_order_names.begin(),
                                                      admin::worker_order_names.end()}))
       ->capture_default_str();
-    to->add_option("--limit", said_.limit, "How many are shown")
+    to->add_option("--limit", said_.limit, "Maximum number of rows")
       ->check(CLI::Range(1u, limits::workers_shown))
       ->capture_default_str();
     to->add_option("--every", to == list ? said_.list_over : said_.top_over,
-                   "Seconds in which messages are counted")
+                   "Sampling interval, in seconds")
       ->check(CLI::Range(0.1, 10.0))
       ->capture_default_str();
   }
-  top->add_option("--rounds", out_.rounds, "Ends after so many; 0: when it is told to")
+  top
+    ->add_option("--rounds", out_.rounds,
+                 "Exits after this many updates; 0: runs until interrupted")
     ->capture_default_str();
 }
 
 void commands::add_inspect(CLI::App& app) {
-  auto inspect = group(app, "inspect", "What one of them knows");
+  auto inspect = group(app, "inspect", "Shows the state of a user, room or other actor");
   auto look_at = [this](auto whom) { out_.question = admin::give_command{whom, inspect_state{}}; };
-  add_to_user(*inspect, "user", "Account, devices online, and what each of them lacks",
+  add_to_user(*inspect, "user", "A user's account, online devices and pending deliveries",
               [] { return inspect_state{}; });
-  auto device = add_to_user(*inspect, "device", "One of a user's", [this] {
+  auto device = add_to_user(*inspect, "device", "A user's device", [this] {
     out_.only = said_.device;
     return inspect_state{};
   });
@@ -208,23 +212,23 @@ void commands::add_inspect(CLI::App& app) {
   for (auto name : {"room", "conversation"})
     add_conversation(*add(*inspect, name, "A room or a direct chat",
                           [this, look_at] { look_at(conversation()); }));
-  auto shard = add(*inspect, "shard", "A slice of the id space",
+  auto shard = add(*inspect, "shard", "A shard (a partition of users and conversations)",
                    [this, look_at] { look_at(shard_id{static_cast<uint8_t>(said_.number)}); });
   add_number(*shard, "SHARD", said_.number, 0, shard_count - 1, "0 to 63");
-  add(*inspect, "journal", "Who writes everything", [look_at] { look_at(admin::the_journal{}); });
+  add(*inspect, "journal", "The journal, which performs the node's database writes",
+      [look_at] { look_at(admin::the_journal{}); });
   auto peer = add(*inspect, "peer", "The link to another node of the cluster",
                   [this, look_at] { look_at(node_id{said_.number}); });
-  add_number(*peer, "NODE", said_.number, 1, 65535, "Its number");
+  add_number(*peer, "NODE", said_.number, 1, 65535, "Node number");
 }
 
 void commands::add_trace(CLI::App& app) {
-  auto trace = group(app, "trace", "The way of messages through the nodes");
-  auto message = add(*trace, "message", "Who has it, and where it was if it was followed", [this] {
-    out_.question = admin::ask_way{conversation(), *read_message(said_.other)};
-  });
+  auto trace = group(app, "trace", "Traces messages through the cluster");
+  auto message =
+    add(*trace, "message", "Shows who has received a message, and its path if it was traced",
+        [this] { out_.question = admin::ask_way{conversation(), *read_message(said_.other)}; });
   add_conversation(*message);
-  message
-    ->add_option("MESSAGE", said_.other, "Its number there, or DEVICE/COUNTER as its sender has it")
+  message->add_option("MESSAGE", said_.other, "Sequence number, or the sender's DEVICE/COUNTER")
     ->required()
     ->check(check_message);
   auto delivery =
@@ -232,73 +236,77 @@ void commands::add_trace(CLI::App& app) {
       return explain_delivery{conversation_named(out_, said_.other), said_.number};
     });
   delivery
-    ->add_option("CONVERSATION", said_.other, "Its id, key:KEY, or USER,USER for a direct chat")
+    ->add_option("CONVERSATION", said_.other,
+                 "Conversation id, key:KEY, or USER,USER for a direct chat")
     ->required()
     ->check(check_conversation);
-  add_number(*delivery, "SEQ", said_.number, 1, UINT64_MAX, "The number of the message there");
+  add_number(*delivery, "SEQ", said_.number, 1, UINT64_MAX, "Sequence number of the message");
   auto follow = [this](trace_rule rule) {
     rule.every = said_.every;
     rule.until = now() + static_cast<time_us>(said_.followed) * 1'000'000;
     ask_all_nodes(admin::follow{std::move(rule)});
   };
-  auto room = add(*trace, "room", "Follows messages in a room or a direct chat from now on",
+  auto room = add(*trace, "room", "Starts tracing the messages of a room or a direct chat",
                   [this, follow] { follow({conversation()}); });
   add_conversation(*room);
-  auto user = add(*trace, "user", "Follows what a user sends from now on",
+  auto user = add(*trace, "user", "Starts tracing the messages that a user sends",
                   [this, follow] { follow({names_at_node(out_).user(said_.name)}); });
-  user->add_option("NAME", said_.name, "Of a user, or id:ID")->required()->check(check_user);
+  user->add_option("NAME", said_.name, "User name, or id:ID")->required()->check(check_user);
   for (auto to : {room, user}) {
-    to->add_option("--every", said_.every, "Only one in so many messages")
+    to->add_option("--every", said_.every, "Samples one in this many messages")
       ->check(CLI::Range(1u, 1'000'000u))
       ->capture_default_str();
-    add_time(*to, "--for", said_.followed, "Ends by itself after this time, by default 10m");
+    add_time(*to, "--for", said_.followed, "Stops tracing after this time; by default 10m");
   }
-  add(*trace, "off", "Follows nothing any more",
-      [this] { ask_all_nodes(admin::stop_following{}); });
+  add(*trace, "off", "Stops all tracing", [this] { ask_all_nodes(admin::stop_following{}); });
 }
 
 // -- changing -------------------------------------------------------------------------
 
 void commands::add_orders(CLI::App& app) {
-  auto kicks = group(app, "kick", "Disconnects; who is kicked may come back");
+  auto kicks = group(app, "kick", "Disconnects a user or a session; clients may reconnect");
   auto user = add_to_user(*kicks, "user", "All devices of a user, or one", [this] {
     return disconnect_devices{parse_hex<device_id>(said_.device).value_or(device_id{})};
   });
-  user->add_option("--device", said_.device, "Only this one")->check(check_device);
+  user->add_option("--device", said_.device, "Only this device")->check(check_device);
   auto session = add(*kicks, "session", "One connection", [this] {
     out_.question = admin::give_command{session_id{said_.number}, disconnect_devices{}};
   });
   add_number(*session, "SESSION", said_.number, 1, UINT64_MAX, "As `inspect user` shows it");
 
-  auto lock = add_to_user(app, "lock", "Disconnects a user and lets nobody log in as them", [this] {
+  auto lock = add_to_user(app, "lock", "Disconnects a user and blocks further logins", [this] {
     auto ends = now() + static_cast<time_us>(said_.locked) * 1'000'000;
     return lock_account{said_.locked == 0 ? lock_account::for_good : ends};
   });
-  add_time(*lock, "--for", said_.locked, "Only for this time, as in 2h or 30d");
-  add_to_user(app, "unlock", "Takes that back", [] { return lock_account{}; });
-  ask_first(add_to_user(app, "close-account", "Ends an account for good: the name stays taken",
+  add_time(*lock, "--for", said_.locked, "Duration of the lock, such as 2h or 30d");
+  add_to_user(app, "unlock", "Unlocks a user", [] { return lock_account{}; });
+  ask_first(add_to_user(app, "close-account",
+                        "Closes an account permanently; its name stays reserved",
                         [] { return close_for_good{}; }),
             out_, warn_of_closing_account);
   auto reset =
-    add_to_user(app, "reset-password", "Gives a user another one and logs all devices out",
+    add_to_user(app, "reset-password", "Resets a user's password and logs all devices out",
                 [this] { return new_password(); });
   reset
     ->add_option("--password-file", said_.password_file,
-                 "Its first line; without it one is made and printed")
+                 "File whose first line is the new password; by default one is generated and "
+                 "printed")
     ->type_name("FILE")
     ->check(CLI::ExistingFile);
   add_conversation(
-    *ask_first(add(app, "close-room", "Dissolves a room: it can be read, and nothing more",
+    *ask_first(add(app, "close-room", "Dissolves a room, which makes it read-only",
                    [this] { out_.question = admin::give_command{conversation(), dissolve{}}; }),
                out_, warn_of_closing_room));
 
-  add(app, "log", "How much the node logs, from now on", [this] {
-    out_.question = admin::change_log{said_.other};
-  })->add_option("LEVEL", said_.other, "debug, info, warn, error or off; without: shows it");
-  add(app, "compact", "Merges all files of the store, so that what was let go is gone from disk",
+  add(app, "log", "Shows or sets the log level",
+      [this] { out_.question = admin::change_log{said_.other}; })
+    ->add_option("LEVEL", said_.other,
+                 "debug, info, warn, error or off; omit it to show the current level");
+  add(app, "compact", "Compacts the database, which removes deleted data from disk",
       [this] { out_.question = admin::compact{}; });
-  auto dozes = group(app, "doze", "Lets go of what can be read from disk again");
-  add_to_user(*dozes, "user", "An inbox without devices", [] { return passivate{}; });
+  auto dozes = group(app, "doze", "Unloads an inbox or a room from memory");
+  add_to_user(*dozes, "user", "The inbox of a user with no connected devices",
+              [] { return passivate{}; });
   add_conversation(*add(*dozes, "room", "A room or a direct chat", [this] {
     out_.question = admin::give_command{conversation(), passivate{}};
   }));
@@ -316,13 +324,13 @@ reset_password commands::new_password() {
 }
 
 void commands::add_keys(CLI::App& app) {
-  auto keys = group(app, "key", "API keys, for backends that use HTTP");
+  auto keys = group(app, "key", "Manages API keys for backends");
   auto add_key_option = [this](CLI::App& to) {
-    to.add_option("KEY", said_.other, "Its name, which tells it from others of the service")
+    to.add_option("KEY", said_.other, "Key name, unique within the service")
       ->required()
       ->check(check_name);
   };
-  auto made = add_to_user(*keys, "add", "Makes one, and shows it this once", [this] {
+  auto made = add_to_user(*keys, "add", "Creates an API key and shows it only once", [this] {
     scopes all = scope::none;
     for (auto& x : said_.scopes)
       all |= static_cast<scopes>(
@@ -334,46 +342,46 @@ void commands::add_keys(CLI::App& app) {
   add_key_option(*ask_first(made, out_, warn_of_replacing_key));
   made
     ->add_option("--scope", said_.scopes,
-                 "What it allows: " + CLI::detail::join(scope::names, ", "))
+                 "Scopes of the key: " + CLI::detail::join(scope::names, ", "))
     ->required()
     ->check(CLI::IsMember(std::vector<std::string>{scope::names.begin(), scope::names.end()}));
   add_tenant(*made, said_.tenant, "Binds the service and all of its keys to this tenant");
-  add_key_option(*add_to_user(*keys, "remove", "From now on it opens nothing any more",
+  add_key_option(*add_to_user(*keys, "remove", "Revokes an API key",
                               [this] { return remove_key{said_.other}; }));
 }
 
 void commands::add_renew(CLI::App& app) {
-  auto renew = group(app, "renew", "Keys");
+  auto renew = group(app, "renew", "Rotates keys and reloads certificates");
   add(*renew, "certificate",
-      "Reads the certificates for clients and operators again, as SIGHUP does",
+      "Reloads the TLS certificates for clients and operators, as SIGHUP does",
       [this] { out_.question = admin::renew{admin::renewed::certificate}; });
-  add(*renew, "key", "Makes new keys for the admin port; the old ones stop working",
+  add(*renew, "key", "Rotates the keys of the admin port; the old ones stop working",
       [this] { out_.question = admin::renew{admin::renewed::admin_key}; });
   auto change = std::make_shared<change_service_token>();
-  add(*renew, "service-token", "Makes a new service.token on all nodes; earlier ones still work",
+  add(*renew, "service-token", "Rotates service.token on all nodes; earlier tokens stay valid",
       [this, change] { out_.question = admin::give_command{std::string{service_name}, *change}; })
-    ->add_flag("--finish", change->ends, "Ends the earlier tokens instead");
-  add(app, "secrets", "The keys that the node uses, and whether the older ones are still needed",
+    ->add_flag("--finish", change->ends, "Revokes the earlier tokens instead");
+  add(app, "secrets", "Shows the keys in use, and whether older keys are still needed",
       [this] { out_.question = admin::ask_secrets{}; });
 }
 
 // -- the cluster ------------------------------------------------------------------------
 
 void commands::add_cluster(CLI::App& app) {
-  auto cluster = group(app, "cluster", "What concerns all nodes");
-  add(*cluster, "status", "Who is in it, who holds and leads how much, as the node knows it",
+  auto cluster = group(app, "cluster", "Manages the cluster's nodes and replicas");
+  add(*cluster, "status", "Shows members, replicas and leaders, as seen by this node",
       [this] { out_.question = admin::ask_cluster{}; });
   auto change = [this](cluster_change what) {
     out_.question = admin::change_cluster{std::move(what)};
   };
-  auto join = add(*cluster, "join", "Lets a node in, or says where it listens now",
-                  [this, change] { change(node_); });
+  auto join =
+    add(*cluster, "join", "Adds a node, or updates its address", [this, change] { change(node_); });
   add_node(*join);
-  auto leave = add(*cluster, "leave", "Empties a node, then removes it for good",
+  auto leave = add(*cluster, "leave", "Moves all replicas off a node, then removes it permanently",
                    [this, change] { change(leave_node{{said_.number}}); });
   ask_first(leave, out_, warn_of_removing_node);
   add_number(*leave, "NODE", said_.number, 1, 65535, "Number of a node");
-  auto replace = add(*cluster, "replace", "Puts one node in the place of another",
+  auto replace = add(*cluster, "replace", "Replaces one node with another",
                      [this, change] { change(replace_node{{said_.number}, node_}); });
   ask_first(replace, out_, warn_of_removing_node);
   add_number(*replace, "OLD", said_.number, 1, 65535, "Number of a node");
@@ -385,9 +393,9 @@ void commands::add_cluster(CLI::App& app) {
   add_number(*move, "SHARD", said_.number, 0, 64, "0 to 64");
   add_number(*move, "FROM", said_.from, 1, 65535, "Number of a node");
   add_number(*move, "TO", said_.to, 1, 65535, "Number of a node");
-  add(*cluster, "rebalance", "Spreads all replicas as if all nodes had come at once",
+  add(*cluster, "rebalance", "Redistributes all replicas evenly over the nodes",
       [change] { change(rebalance{}); });
-  auto prefer = add(*cluster, "prefer", "Keeps the leaders in one zone while it is well",
+  auto prefer = add(*cluster, "prefer", "Keeps the leaders in one zone while it is healthy",
                     [this, change] { change(prefer_zone{said_.name}); });
   prefer->add_option("ZONE", said_.name, "As cluster status shows it");
   prefer->add_flag("--none")->description("Spreads the leaders over all zones again");
@@ -396,7 +404,7 @@ void commands::add_cluster(CLI::App& app) {
 
 void commands::add_node(CLI::App& to) {
   auto read = [this](const std::string& text) { return read_node(text, node_); };
-  to.add_option("NODE", said_.other, "Its number, where it listens for nodes, its zone")
+  to.add_option("NODE", said_.other, "The node's number, address for other nodes, and zone")
     ->type_name("NUMBER=HOST:PORT[/ZONE]")
     ->required()
     ->check(read);

@@ -111,8 +111,7 @@ int run_erase(const options& how, const erase_words& words, erase_plan plan) {
 
 void add_erase_commands(CLI::App& to, options& out) {
   auto words = std::make_shared<erase_words>();
-  auto erase =
-    to.add_subcommand("erase", "Takes something away from all clients and off the disks");
+  auto erase = to.add_subcommand("erase", "Erases content from all clients and from disk");
   erase->fallthrough()->require_subcommand(1);
   auto add = [&](const char* name, const char* help,
                  erase_plan (*plan)(const options&, const erase_words&)) {
@@ -122,28 +121,32 @@ void add_erase_commands(CLI::App& to, options& out) {
       };
     });
     add_reason(*command, words->reason);
-    command->add_flag("--yes", words->yes, "Goes on without asking");
-    command->add_flag("--hide-only", words->hide_only, "Ends at `hidden`: no store is rewritten");
+    command->add_flag("--yes", words->yes, "Skips the confirmation prompt");
+    command->add_flag("--hide-only", words->hide_only,
+                      "Stops at the stage `hidden`, without rewriting the database files");
     return command;
   };
   auto message = add("message", "Messages of one conversation, with their edits", plan_messages);
   message
-    ->add_option("CONVERSATION", words->what, "Its id, key:KEY, or USER,USER for a direct chat")
+    ->add_option("CONVERSATION", words->what,
+                 "Conversation id, key:KEY, or USER,USER for a direct chat")
     ->required()
     ->check(check_conversation);
-  message->add_option("SEQ", words->seqs, "Their numbers there")
+  message->add_option("SEQ", words->seqs, "Sequence numbers of the messages")
     ->required()
     ->expected(1, static_cast<int>(limits::erased_at_once))
     ->check(CLI::PositiveNumber);
-  add("file", "A file and every message that names it; it is banned from then on", plan_file)
-    ->add_option("SHA256", words->what, "As `report show` and `trace message` have it")
+  add("file", "A file and every message that refers to it; also bans the file", plan_file)
+    ->add_option("SHA256", words->what, "File hash, as shown by `report show` and `trace message`")
     ->required()
     ->check(check_sha256);
   auto user = add("user", "All that a user wrote, and the profile", plan_user);
-  user->add_option("USER", words->what, "A name, or id: and the app's id or the internal one")
+  user
+    ->add_option("USER", words->what, "User name, or id:ID with the app's or the internal user id")
     ->required()
     ->check(check_user);
-  add_time(*user, "--since", words->since, "Only what they wrote in the last 2h, 7d or so");
+  add_time(*user, "--since", words->since,
+           "Only messages from this recent period, such as 2h or 7d");
 }
 
 } // namespace parley::ctl

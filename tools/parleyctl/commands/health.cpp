@@ -18,7 +18,7 @@ struct probe {
   int run(const options& how) const {
     auto node = parse_address(at);
     if (!node)
-      return fail(bad_usage, "--http: " + at + " is no HOST:PORT");
+      return fail(bad_usage, "--http: " + at + " is not a valid HOST:PORT");
     if (how.node_text != options{}.node_text && at == probe{}.at)
       warn("health ignores --node, and asks " + at + "; name another node with --http");
     auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
@@ -43,10 +43,11 @@ struct probe {
 
 void add_health(CLI::App& to, options& out) {
   auto what = std::make_shared<probe>();
-  auto command = to.add_subcommand("health", "Whether the node works; needs no key");
-  command->add_flag("--ready", what->ready, "Whether it serves clients, too");
-  command->add_flag("--all", what->all, "Whether it is ready, and all shards have leaders");
-  command->add_option("--http", what->at, "Its address for monitoring")
+  auto command = to.add_subcommand("health", "Checks the node's health; needs no key");
+  command->add_flag("--ready", what->ready, "Also checks that the node is ready to serve clients");
+  command->add_flag("--all", what->all,
+                    "Also checks that the node is ready and all shards have leaders");
+  command->add_option("--http", what->at, "The node's monitoring address (--http-listen)")
     ->type_name("HOST:PORT")
     ->envname("PARLEY_HTTP_LISTEN")
     ->capture_default_str();

@@ -123,29 +123,32 @@ int open_dashboard(const options& how, bool only_prints) {
 
 void add_operator_commands(CLI::App& to, options& out) {
   auto words = std::make_shared<operator_words>();
-  auto group = to.add_subcommand("operator", "Named keys that open every node")->fallthrough();
+  auto group = to.add_subcommand("operator", "Manages named operator keys, valid on every node")
+                 ->fallthrough();
   group->require_subcommand(1);
   auto add = [group](const char* name, const char* help, std::function<void()> then) {
     return group->add_subcommand(name, help)->fallthrough()->callback(std::move(then));
   };
-  auto made = add("add", "Makes a key, and shows it this once", [&out, words] {
+  auto made = add("add", "Creates an operator key and shows it only once", [&out, words] {
     out.job = [words](const options& how) { return add_operator(how, *words); };
   });
-  made->add_option("NAME", words->name, "Stands in the audit log")->required();
-  made->add_option("--role", words->role, "A viewer looks, a moderator decides cases")
+  made->add_option("NAME", words->name, "Operator name, recorded in the audit log")->required();
+  made
+    ->add_option("--role", words->role,
+                 "A viewer has read-only access; a moderator decides moderation cases")
     ->required()
     ->check(CLI::IsMember(
       std::vector<std::string>{operator_role_names.begin(), operator_role_names.end()}));
   made->add_option("--save", words->key_file, "Writes the key into a new file, for --key-file")
     ->type_name("FILE")
     ->check([](const std::string& name) { return name.empty() ? "the file needs a name" : ""; });
-  add("remove", "Ends a key, also in open connections and dashboards",
+  add("remove", "Revokes a key, also in open connections and dashboards",
       [&out, words] {
         out.question = change_operator(change_operations::verb::remove_operator, *words);
       })
-    ->add_option("NAME", words->name, "As `operator list` has it")
+    ->add_option("NAME", words->name, "Name, as shown by `operator list`")
     ->required();
-  add("list", "Shows all with their roles", [&out] { out.question = admin::ask_operators{}; });
+  add("list", "Lists operators and their roles", [&out] { out.question = admin::ask_operators{}; });
 
   auto only_prints = std::make_shared<bool>();
   to.add_subcommand("dashboard", "Opens the dashboard in a browser, with the rights of this key")

@@ -181,12 +181,12 @@ void add_app_options(CLI::App& to, push_words& out) {
     ->excludes(apns, fcm->excludes(apns));
   add("--host", app.hosts, "HOST", "Browsers: a further push service; `none` removes all")
     ->allow_extra_args(false);
-  add("--url", app.url, "URL", "Apple, Firebase: another origin than the provider's")
+  add("--url", app.url, "URL", "Apple, Firebase: overrides the provider's origin")
     ->excludes(sandbox, production->excludes(sandbox));
   auto text =
     to.add_flag("--text")->description("Notifications show the message; the default for browsers");
   to.add_flag("--no-text")
-    ->description("They do not; the default for Apple and Firebase")
+    ->description("Notifications omit the message; the default for Apple and Firebase")
     ->excludes(text);
 }
 
@@ -195,7 +195,7 @@ void add_app_options(CLI::App& to, push_words& out) {
 void add_push_commands(CLI::App& to, options& out) {
   using runner = int (*)(const options&, const push_words&);
   auto words = std::make_shared<push_words>();
-  auto group = to.add_subcommand("push", "Sets up notifications for phones and browsers");
+  auto group = to.add_subcommand("push", "Sets up push notifications for phones and browsers");
   group->fallthrough()->require_subcommand(1);
   auto add = [&](const char* name, const char* help, runner run) {
     auto line = group->add_subcommand(name, help)->fallthrough();
@@ -208,27 +208,32 @@ void add_push_commands(CLI::App& to, options& out) {
   };
   auto add_for_app = [&](const char* name, const char* help, runner run) {
     auto line = add(name, help, run);
-    line->add_option("NAME", words->values.name, "The app, as clients name it")->required();
+    line->add_option("NAME", words->values.name, "Name of the push app, as used by clients")
+      ->required();
     return line;
   };
   add_app_options(*add_for_app("add", "Adds an app for the whole cluster", add_push_app), *words);
-  add_app_options(*add_for_app("change", "Sets what is named; tokens stay", change_push_app),
-                  *words);
-  add_for_app("off", "Sends nothing through it; tokens stay", switch_push_app);
-  add_for_app("on", "Sends through it again", switch_push_app);
-  add_for_app("remove", "Deletes it with its key", remove_push_app);
-  add("list", "The apps without their keys, and the delay", list_push_apps);
+  add_app_options(
+    *add_for_app("change", "Changes the given settings; push tokens are kept", change_push_app),
+    *words);
+  add_for_app("off", "Disables an app; push tokens are kept", switch_push_app);
+  add_for_app("on", "Enables an app again", switch_push_app);
+  add_for_app("remove", "Deletes an app and its key", remove_push_app);
+  add("list", "Lists the apps, without their keys, and the push delay", list_push_apps);
   constexpr std::chrono::duration<double> longest = limits::push_delay_max;
-  add("delay", "Shows or sets how long a message stays unread before it notifies", run_push_delay)
+  add("delay", "Shows or sets how long a message stays unread before a notification is sent",
+      run_push_delay)
     ->add_option("SECONDS", words->seconds, "3 unless set")
     ->check(CLI::Range(0.0, longest.count()));
   auto test = add("test", "Notifies a user's devices, and explains each failure", run_push_test);
-  test->add_option("USER", words->user, "A name, or id: and the app's id or the internal one")
+  test
+    ->add_option("USER", words->user, "User name, or id:ID with the app's or the internal user id")
     ->required()
     ->check(check_user);
   test
     ->add_option("--conversation", words->conversation,
-                 "Sends nothing, and shows whether its last message notifies")
+                 "Sends nothing, and shows whether this conversation's last message triggers a "
+                 "notification")
     ->type_name("ID")
     ->check(check_conversation);
 }

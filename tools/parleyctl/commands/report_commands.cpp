@@ -188,7 +188,7 @@ int export_file(const options& how, const report_words& x) {
 }
 
 std::string check_case(const std::string& text) {
-  return parse_case(text) ? "" : text + " is no CONVERSATION-SEQ as `reports` shows it";
+  return parse_case(text) ? "" : text + " is not a CONVERSATION-SEQ as `reports` shows it";
 }
 
 } // namespace
@@ -203,14 +203,14 @@ void add_report_commands(CLI::App& to, options& out) {
     add_reason(*command, words->reason);
     return command;
   };
-  auto list = add(to, "reports", "The cases that wait for a decision, oldest first", list_reports);
-  list->add_flag("--all", words->all, "Also those that are decided");
+  auto list = add(to, "reports", "Lists open moderation cases, oldest first", list_reports);
+  list->add_flag("--all", words->all, "Includes decided cases");
   add_tenant(*list, words->tenant, "Only those of this tenant");
-  list->add_option("--limit", words->limit, "How many are shown")
+  list->add_option("--limit", words->limit, "Maximum number of rows")
     ->check(CLI::Range(1u, limits::cases_listed))
     ->capture_default_str();
 
-  auto report = to.add_subcommand("report", "Shows, decides, keeps or exports a case");
+  auto report = to.add_subcommand("report", "Shows, decides, keeps or exports a moderation case");
   report->fallthrough()->require_subcommand(1);
   auto add_to_case = [&](const char* name, const char* help, runner run) {
     auto command = add(*report, name, help, run);
@@ -220,32 +220,36 @@ void add_report_commands(CLI::App& to, options& out) {
   auto add_decision = [&](const char* name, const char* help, runner run) {
     auto command = add_to_case(name, help, run);
     command->add_option("--seen", words->version,
-                        "The version that you saw; without it only an open case is decided");
+                        "Version of the case that you reviewed; without it, the case must be "
+                        "open");
     add_text(*command, "--tell", words->tell, limits::decision_text_bytes,
-             "Is sent to the reporters and, unless it is dismissed, to the author");
+             "Text to send to the reporters and, unless the case is dismissed, to the author");
     return command;
   };
-  add_to_case("show", "With its reports and its evidence", show_report);
-  add_decision("dismiss", "Closes it; nothing else happens", dismiss_report);
-  add_decision("erase", "Takes the reported messages away from all clients", erase_reported)
-    ->add_flag("--yes", words->yes, "Goes on without asking");
+  add_to_case("show", "Shows a case with its reports and evidence", show_report);
+  add_decision("dismiss", "Closes a case without action", dismiss_report);
+  add_decision("erase", "Erases the reported messages from all clients", erase_reported)
+    ->add_flag("--yes", words->yes, "Skips the confirmation prompt");
   add_time(*add_decision("lock", "Locks the author out", lock_reported), "--for", words->seconds,
-           "As in 2h; at most 30d")
+           "Duration, such as 2h; at most 30d")
     ->required()
     ->check(
       CLI::Range(int64_t{1}, int64_t{std::chrono::seconds{limits::moderator_lock_max}.count()}));
-  add_time(*add_to_case("keep", "Sets when it is deleted, as for a court", keep_report), "--for",
-           words->seconds, "From now, as in 365d")
+  add_time(
+    *add_to_case("keep", "Sets how long a case is retained, such as for a legal hold", keep_report),
+    "--for", words->seconds, "Retention period from now, such as 365d")
     ->required();
-  add_to_case("delete", "Deletes it and its evidence now", delete_report)
-    ->add_flag("--yes", words->yes, "Goes on without asking");
-  add_to_case("export", "Writes it with its evidence in JSON; `file` gives the bytes of files",
+  add_to_case("delete", "Deletes a case and its evidence now", delete_report)
+    ->add_flag("--yes", words->yes, "Skips the confirmation prompt");
+  add_to_case("export", "Exports a case and its evidence as JSON; use `file` for attachments",
               export_report)
-    ->add_option("FILE", words->file, "A new one; only you can read it")
+    ->add_option("FILE", words->file, "File to create, readable only by you")
     ->required();
-  auto file = add_to_case("file", "Writes a file that the evidence names", export_file);
-  file->add_option("SHA256", words->hash, "As `show` has it")->required()->check(check_sha256);
-  file->add_option("FILE", words->file, "A new one; only you can read it")->required();
+  auto file = add_to_case("file", "Saves a file from the evidence", export_file);
+  file->add_option("SHA256", words->hash, "File hash, as printed by `show`")
+    ->required()
+    ->check(check_sha256);
+  file->add_option("FILE", words->file, "File to create, readable only by you")->required();
 }
 
 } // namespace parley::ctl

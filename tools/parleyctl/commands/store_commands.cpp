@@ -133,8 +133,8 @@ int check(const options& how, const store_words& words) {
   for (auto& what : wrong)
     (void)print(what + "\n");
   if (!wrong.empty())
-    return fail(failed, words.directory + ": " + std::to_string(wrong.size())
-                          + " things are not as they should be");
+    return fail(failed,
+                words.directory + ": " + std::to_string(wrong.size()) + " problems were found");
   return print(std::to_string(counts.messages) + " messages in "
                + std::to_string(counts.direct_chats + counts.rooms)
                + " conversations, all as it should be\n");
@@ -179,8 +179,7 @@ admin::operator_names names_in_store(const row_view& rows) {
 
 int dump(const options&, const store_words& words) {
   if (!check_conversation(words.conversation).empty())
-    return fail(bad_usage,
-                words.conversation + " is no id of a conversation and no NAME,NAME or key:KEY");
+    return fail(bad_usage, words.conversation + " is not a conversation id, NAME,NAME or key:KEY");
   open_store from;
   if (auto opened = open(words, from); !opened.ok())
     return fail(failed, opened.text);
@@ -213,26 +212,26 @@ int dump(const options&, const store_words& words) {
 
 void add_store_commands(CLI::App& to, options& out) {
   auto words = std::make_shared<store_words>();
-  auto store = to.add_subcommand("store", "Looks into the data of a node that is stopped");
+  auto store = to.add_subcommand("store", "Inspects the data of a stopped node");
   store->fallthrough();
   store->require_subcommand(1);
   auto add = [&](const char* name, const char* help, auto run) {
     auto command = store->add_subcommand(name, help)->fallthrough()->callback([&out, words, run] {
       out.job = [words, run](const options& how) { return run(how, *words); };
     });
-    command->add_option("DATA-DIR", words->directory, "Its directory, or a backup of it")
+    command
+      ->add_option("DATA-DIR", words->directory, "The node's data directory, or a backup of it")
       ->required();
     add_data_key(*command, words->data_key);
     return command;
   };
-  for (auto command :
-       {add("stats", "Counts what there is, by kinds of rows (docs/internals/disk.md)", stats),
-        add("check", "Looks whether everything is there and fits together", check)})
+  for (auto command : {add("stats", "Counts database rows by kind (docs/internals/disk.md)", stats),
+                       add("check", "Checks that the data is complete and consistent", check)})
     command->add_flag("--without-files", words->without_files,
-                      "Does not look for users' files, which a node with --files has elsewhere");
+                      "Does not check users' files, which a node with --files stores elsewhere");
   add("dump", "Prints a conversation, one JSON object per line", dump)
     ->add_option("CONVERSATION", words->conversation,
-                 "Its id, key:KEY, or USER,USER for a direct chat")
+                 "Conversation id, key:KEY, or USER,USER for a direct chat")
     ->required();
 }
 

@@ -73,14 +73,16 @@ void add_filters(CLI::App& to, webhook_words& out) {
                    const char* help) {
     return to.add_option(name, all, help)->type_name(type)->allow_extra_args(false);
   };
-  add("--events", out.values.events, "TYPE,..", "Only these, as in message.*,user.away")
+  add("--events", out.values.events, "TYPE,..",
+      "Only these event types, such as message.*,user.away")
     ->delimiter(',');
   add("--room", out.rooms, "ID", "Only in this conversation, or key:KEY")
     ->check([](const std::string& x) { return x == "all" ? "" : check_conversation(x); });
-  add("--user", out.values.users, "NAME", "Only of this user or id:ID, and what they get");
+  add("--user", out.values.users, "NAME", "Only events from or to this user or id:ID");
   add("--kind", out.values.kinds, "KIND", "Only custom messages of this kind; `text`: all others");
   add("--tag", out.values.tags, "TAG", "Only in rooms with this tag");
-  add_tenant(to, out.values.tenant, "Only in this tenant, whose ids and keys the others then name");
+  add_tenant(to, out.values.tenant,
+             "Only in this tenant; ids and keys in other filters then refer to it");
   add("--with", out.values.with, "WHAT,..", "Adds profiles, or the room's key, tags and data")
     ->delimiter(',')
     ->check(
@@ -93,9 +95,11 @@ void add_settings(CLI::App& to, webhook_words& out) {
   add_filters(to, out);
   to.add_option("--own-key", out.values.own_key, "Leaves out what this API key writes")
     ->type_name("SERVICE/KEY");
-  to.add_option("--fail", out.fail, "Before-send: allows all, or nothing, without its answer")
+  to.add_option("--fail", out.fail,
+                "Before-send: allows (open) or refuses (closed) messages if the hook fails")
     ->check(CLI::IsMember({"open", "closed"}));
-  to.add_option("--within", out.values.timeout_ms, "Before-send: its time-out; 1000 unless set")
+  to.add_option("--within", out.values.timeout_ms,
+                "Before-send: timeout in milliseconds; by default 1000")
     ->type_name("MS");
 }
 
@@ -113,7 +117,7 @@ public:
   }
 
   void add_changes() {
-    auto made = add("add", "Adds one for the whole cluster, and shows its secret this once",
+    auto made = add("add", "Adds a webhook for the whole cluster and shows its secret only once",
                     [&out = out_](auto& line, auto& words) {
                       if (line.count("URL") == 0 && !words.values.pull)
                         throw CLI::RequiredError{"URL or --pull"};
@@ -122,13 +126,14 @@ public:
     auto url = made->add_option("URL", words_->values.url, "Where events are posted");
     add_settings(*made, *words_);
     auto asks = made->add_flag("--before-send", words_->values.before_send,
-                               "It is asked before anything is stored, and gets no events");
+                               "A before-send hook: called before a message is stored; receives "
+                               "no events");
     made
       ->add_flag("--pull", words_->values.pull,
                  "A feed: it has no URL, and workers pull its events")
       ->excludes(url, asks);
     auto changed = add_for_one(
-      "change", "Sets what is named; `all` empties a filter",
+      "change", "Changes the given settings; `all` clears a filter",
       [&out = out_](auto& line, auto& x) { return change_of(out, verb::change, line, x); });
     changed->add_option("--url", words_->values.url, "Where events are posted")->type_name("URL");
     add_settings(*changed, *words_);
@@ -137,12 +142,15 @@ public:
         "--content", [words = words_] { words->values.content = true; }, "Texts too")
       ->excludes("--no-content");
     changed->add_flag("--all-tenants")
-      ->description("Empties the filter --tenant")
+      ->description("Clears the --tenant filter")
       ->excludes("--tenant");
-    add_plain("off", "Lets its events wait", {verb::change, {.off = true}, change_webhook::off});
-    add_plain("on", "Sends what has waited, and goes on", {verb::change, {}, change_webhook::off});
-    add_plain("secret", "Makes another one; the old one signs too for a day", {verb::renew_secret});
-    ask_first(add_plain("remove", "Forgets it, and all that waits for it", {verb::remove}), out_,
+    add_plain("off", "Pauses delivery; events are queued",
+              {verb::change, {.off = true}, change_webhook::off});
+    add_plain("on", "Resumes delivery, starting with the queued events",
+              {verb::change, {}, change_webhook::off});
+    add_plain("secret", "Rotates the signing secret; the old one also signs for one day",
+              {verb::renew_secret});
+    ask_first(add_plain("remove", "Deletes a webhook and its queued events", {verb::remove}), out_,
               [words = words_](const options&) {
                 return "This removes webhook " + std::to_string(words->values.id.value)
                        + " for good, with its secret and all events that wait for it.";
@@ -151,24 +159,25 @@ public:
       auto since = now() - static_cast<time_us>(words.since) * 1'000'000;
       return change_webhook{verb::replay, {.id = words.values.id, .replay_since = since}};
     });
-    add_time(*replay, "--since", words_->since, "Those of the last 10m, 2h or so")->required();
+    add_time(*replay, "--since", words_->since, "Period to replay, such as 10m or 2h")->required();
   }
 
   void add_questions() {
-    add("list", "All, and how far behind each is", [](auto&, auto&) { return show_webhooks{}; });
-    add_for_one("show", "One", [](auto&, auto& x) { return show_webhooks{x.values.id}; });
-    add_for_one("failed", "The dead letters: events that its receiver has refused",
+    add("list", "Lists webhooks and their lag", [](auto&, auto&) { return show_webhooks{}; });
+    add_for_one("show", "Shows one webhook",
+                [](auto&, auto& x) { return show_webhooks{x.values.id}; });
+    add_for_one("failed", "Lists dead letters: events that the endpoint refused",
                 [](auto&, auto& x) { return dead_letters{x.values.id}; });
-    add_for_one("resend", "Sends its dead letters again",
+    add_for_one("resend", "Retries a webhook's dead letters",
                 [](auto&, auto& x) { return dead_letters{x.values.id, true}; });
   }
 
   void add_trials() {
-    auto test = group_.add_subcommand("test", "Sends one event, and shows what came of it");
+    auto test = group_.add_subcommand("test", "Sends a test event and shows the result");
     add_id(*test->fallthrough()).callback([&out = out_, words = words_] {
       out.job = [words](const options& how) { return run_test(how, words->values.id); };
     });
-    auto listen = group_.add_subcommand("listen", "Prints events here, until it is ended");
+    auto listen = group_.add_subcommand("listen", "Prints events until interrupted");
     listen->fallthrough()->callback([&out = out_, words = words_, listen] {
       auto wish = change_of(out, verb::add, *listen, *words);
       out.job = [wish, words](const options& how) {
@@ -179,7 +188,8 @@ public:
     listen->add_option("--fail", words_->manners.status, "Answers with this status, as in 503")
       ->type_name("STATUS")
       ->check(CLI::Range(200, 599));
-    add_time(*listen, "--slow", words_->manners.slow, "Answers after 20s or so");
+    add_time(*listen, "--slow", words_->manners.slow,
+             "Delays each response by this time, such as 20s");
   }
 
 private:
@@ -192,7 +202,7 @@ private:
   }
 
   CLI::App& add_id(CLI::App& to) {
-    to.add_option("ID", words_->values.id.value, "As `webhook list` has it")
+    to.add_option("ID", words_->values.id.value, "Webhook id, as shown by `webhook list`")
       ->required()
       ->check(CLI::PositiveNumber);
     return to;
@@ -219,7 +229,7 @@ private:
 } // namespace
 
 void add_webhook_commands(CLI::App& to, options& out) {
-  auto group = to.add_subcommand("webhook", "Tells backends what happens, or asks them first");
+  auto group = to.add_subcommand("webhook", "Manages webhooks, feeds and the before-send hook");
   webhook_commands all{*group->fallthrough()->require_subcommand(1), out};
   all.add_changes();
   all.add_questions();

@@ -77,9 +77,9 @@ known_service service_at_node(const table& in, const add_key& first, plan& of) {
 
 void plan_key(const table& in, add_key x, known_service& service, plan& out) {
   if (service.tenant != x.tenant)
-    in.refuse(
-      "all keys of a service have the tenant of its first key, or none; name another service for this key",
-      "tenant");
+    in.refuse("all keys of a service must have the tenant of its first key, or none; name another "
+              "service for this key",
+              "tenant");
   auto [at, is_new] = service.keys.try_emplace(x.name);
   auto& now = at->second;
   if (service.keys.size() > limits::keys_per_service)

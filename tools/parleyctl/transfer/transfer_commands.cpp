@@ -17,11 +17,10 @@ constexpr auto tenant_help = "Works in this tenant; by default in that of the AP
 /// Admin frames are too small for messages, so these commands use the client port.
 CLI::Option* add_client_access(CLI::App& to, transfer::access_options& out, const char* scopes) {
   out.connect.add_to(to);
-  add_time(to, "--retry-for", out.retry_for,
-           "Gives up when a request has failed for this time, by default 60s");
+  add_time(to, "--retry-for", out.retry_for, "How long to retry a failing request; by default 60s");
   return to
     .add_option("--api-key-file", out.api_key_file,
-                std::string{"Has an API key with the scopes "} + scopes + "; or set "
+                std::string{"File with an API key that has the scopes "} + scopes + "; or set "
                   + transfer::api_key_variable)
     ->type_name("FILE")
     ->check([](const std::string& name) { // The text may be the key itself.
@@ -33,7 +32,8 @@ CLI::Option* add_client_access(CLI::App& to, transfer::access_options& out, cons
 void add_access_with_token(CLI::App& to, transfer::access_options& out, const char* scopes) {
   auto key = add_client_access(to, out, scopes);
   to.add_option("--service-token", out.service_token_file,
-                "In place of an API key; by default the one beside --key-file")
+                "Service token file to use instead of an API key; by default "
+                "service.token in the directory of --key-file")
     ->type_name("FILE")
     ->excludes(key);
 }
@@ -41,31 +41,33 @@ void add_access_with_token(CLI::App& to, transfer::access_options& out, const ch
 void add_apply(CLI::App& to, options& out) {
   auto given = std::make_shared<setup::apply_options>();
   auto command =
-    to.add_subcommand("apply", "Makes keys, webhooks and other settings equal to a file");
+    to.add_subcommand("apply", "Applies API keys, webhooks and other settings from a setup file");
   command->fallthrough()->callback([given, &out] {
     out.job = [given](const options& how) { return setup::run_apply(how, *given); };
   });
   command->add_option("FILE", given->file, "A setup file, such as parley-setup.toml")->required();
   command->add_flag("--check", given->only_check, "Shows the difference, and changes nothing");
-  command->add_flag("--prune", given->prune, "Deletes what the file lacks, except tenants");
+  command->add_flag("--prune", given->prune, "Deletes what is not in the file, except tenants");
   command->add_flag("--prune-tenants", given->prune_tenants,
                     "Deletes the tenants that the file lacks, with their users and messages");
-  command->add_flag("--yes", out.yes, "Does not ask first at a terminal");
+  command->add_flag("--yes", out.yes, "Skips the confirmation prompt");
   command->add_flag("--stand-ins", given->stand_ins)->group(""); // For parleyd --dev.
   add_access_with_token(*command, given->access, "configure and moderate");
 }
 
 void add_import(CLI::App& to, options& out) {
   auto given = std::make_shared<transfer::import_options>();
-  auto command = to.add_subcommand("import", "Brings users and conversations from JSON Lines");
+  auto command = to.add_subcommand("import", "Imports users and conversations from JSON Lines");
   command->fallthrough()->callback([given, &out] {
     out.job = [given](const options& how) { return transfer::run_import(how, *given); };
   });
-  command->add_option("FILE", given->file, "It is checked first; a second run resumes")
+  command
+    ->add_option("FILE", given->file,
+                 "File to import; it is validated first, and a second run resumes the import")
     ->required()
     ->check(CLI::ExistingFile);
   command
-    ->add_option("--files", given->files, "Has the files of messages; by default FILE's folder")
+    ->add_option("--files", given->files, "Directory with the attachments; by default that of FILE")
     ->type_name("DIR")
     ->check(CLI::ExistingDirectory);
   command->add_flag("--check", given->only_check, "Only checks, and writes nothing");
@@ -76,11 +78,11 @@ void add_import(CLI::App& to, options& out) {
 void add_export(CLI::App& to, options& out) {
   auto given = std::make_shared<transfer::export_options>();
   auto command =
-    to.add_subcommand("export", "Prints users and conversations as `import` reads them");
+    to.add_subcommand("export", "Exports users and conversations in the format of `import`");
   command->fallthrough()->callback([given, &out] {
     out.job = [given](const options& how) { return transfer::run_export(how, *given); };
   });
-  command->add_option("--files", given->files, "Saves the files of messages there")
+  command->add_option("--files", given->files, "Saves attachments in this directory")
     ->type_name("DIR");
   add_tenant(*command, given->access.tenant, tenant_help);
   add_client_access(*command, given->access, "users, rooms and read");

@@ -18,7 +18,8 @@ namespace parley::ctl::transfer {
 namespace {
 
 constexpr auto scheduled_come_last =
-  "scheduled messages come last in their conversation, and those of one sender stand together";
+  "scheduled messages must come last in their conversation, and those of one sender must be "
+  "consecutive";
 
 } // namespace
 
@@ -64,7 +65,8 @@ time_us conversation_reader::read_time(wire::fields& in) {
   if (auto before = std::exchange(last_time_, time); time < before)
     throw wire::bad_json{"'time' is " + wire::to_timestamp(time) + ", but "
                          + (end_ == start() ? "the conversation begins at "
-                                            : "messages come oldest first, and the one before has ")
+                                            : "messages must come oldest first, and the "
+                                              "one before has ")
                          + wire::to_timestamp(before)};
   if (created_ == 0)
     created_ = time;
@@ -75,7 +77,7 @@ time_us conversation_reader::read_time(wire::fields& in) {
 seq_t conversation_reader::count_reply(const std::string& root) {
   auto seq = seqs_of("thread", root).first;
   if (std::ranges::binary_search(replies_, seq))
-    wire::refuse_value("thread", "the id of a message that is no reply itself", root);
+    wire::refuse_value("thread", "the id of a message that is not a reply itself", root);
   check_limit("a thread", ++thread_sizes_[seq], limits::replies_per_thread, "replies");
   replies_.push_back(end_);
   return seq;
@@ -88,14 +90,14 @@ message_line conversation_reader::read_message(wire::fields& in) {
     if (is_live_)
       throw wire::bad_json{"a live room stores no messages"};
     if (!people_.empty())
-      throw wire::bad_json{"messages come before the members and bans of their conversation"};
+      throw wire::bad_json{"messages must come before the members and bans of their conversation"};
     if (!scheduled_.empty())
       throw wire::bad_json{scheduled_come_last};
     auto time = read_time(in);
     result = read_message_line(in);
     result.time = time;
     if (result.deleted && (in.has("reply_to") || in.has("thread")))
-      throw wire::bad_json{"a deleted message is only a root, and answers nothing"};
+      throw wire::bad_json{"a deleted message cannot have 'reply_to' or 'thread'"};
     if (auto target = get_message_id(in, "reply_to"))
       result.extra.reply_to = seqs_of("reply_to", *target).first;
     if (auto root = get_message_id(in, "thread"))
@@ -103,7 +105,7 @@ message_line conversation_reader::read_message(wire::fields& in) {
     if (!result.deleted)
       read_additions(in, result);
     if (is_direct_ && (result.pinned || result.extra.mention_all))
-      throw wire::bad_json{"a direct chat has neither 'pinned' nor 'mention_all'"};
+      throw wire::bad_json{"a direct chat cannot have 'pinned' or 'mention_all'"};
     if (result.pinned)
       check_limit("a room", ++pins_, limits::pins_per_room, "pinned messages");
     in.end();
@@ -157,7 +159,7 @@ message_line conversation_reader::read_scheduled(wire::fields& in) {
 wire::stay conversation_reader::read_stay(wire::fields& in) const {
   wire::stay result{1, 0};
   if (in.has("first") && in.has("after"))
-    throw wire::bad_json{"'first' and 'after' do not go together"};
+    throw wire::bad_json{"'first' and 'after' cannot be used together"};
   if (auto id = get_message_id(in, "first"))
     result.first = seqs_of("first", *id).first;
   if (auto id = get_message_id(in, "after"))
@@ -176,7 +178,8 @@ void conversation_reader::read_stays(wire::fields& in, wire::member_state& out) 
     auto follows =
       out.stays.empty() || (out.stays.back().last != 0 && out.stays.back().last < stay.first);
     if (!follows || (stay.last != 0 && stay.last < stay.first))
-      throw wire::bad_json{"'stays' are in order and apart, and only the last one may lack 'last'"};
+      throw wire::bad_json{"'stays' must be in order and must not overlap, and only the last "
+                           "one may lack 'last'"};
     out.stays.push_back(stay);
   }
   check_limit("a member", out.stays.size(), limits::stays_per_member + 1, "stays");

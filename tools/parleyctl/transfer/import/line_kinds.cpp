@@ -72,7 +72,7 @@ std::vector<std::string_view> read_tags(wire::fields& in) {
   for (auto tag : tags) {
     check_limit("a tag", tag.size(), limits::tag_bytes, "bytes");
     if (tag.empty() || tag.starts_with('@'))
-      throw wire::bad_json{"a tag is not empty, and does not begin with @"};
+      throw wire::bad_json{"a tag must not be empty or begin with @"};
   }
   return tags;
 }
@@ -95,7 +95,7 @@ void read_room_rules(wire::fields& in, head_line& out) {
   head.sealable = in.get<bool>("sealable");
   head.orphaned = in.get<bool>("orphaned");
   if (head.orphaned && !out.name.key.empty())
-    throw wire::bad_json{"a room with a key is managed, and so is not 'orphaned'"};
+    throw wire::bad_json{"a room with a key is managed, and so cannot be 'orphaned'"};
 }
 
 void read_room_settings(wire::fields& in, head_line& out) {
@@ -123,9 +123,9 @@ void read_room_settings(wire::fields& in, head_line& out) {
   out.shared_after = get_message_id(in, "shared_after");
   head.shared_from = in.get_word("history", histories) == 0 ? 0 : 1;
   if (out.shared_from && out.shared_after)
-    throw wire::bad_json{"'shared_from' and 'shared_after' do not go together"};
+    throw wire::bad_json{"'shared_from' and 'shared_after' cannot be used together"};
   if ((out.shared_from || out.shared_after) && in.has("history") && head.shared_from == 0)
-    throw wire::bad_json{"a room whose 'history' is joined shares no messages"};
+    throw wire::bad_json{"a room whose 'history' is joined cannot share messages"};
 }
 
 /// A file that somebody else made must not reach other files of this machine.
@@ -292,7 +292,7 @@ user_line read_user_line(wire::fields& in) {
   result.confined = truth("confined");
   result.data = get_data(in, limits::data_bytes);
   if (!is_readable_name(result.display_name.value_or("")))
-    throw wire::bad_json{"a display name is not blank, and has no direction marks"};
+    throw wire::bad_json{"a display name must not be blank or contain text direction marks"};
   in.end();
   return result;
 }
@@ -330,7 +330,7 @@ message_line read_message_line(wire::fields& in) {
   result.extra.alert = in.get<wire::alert>("alert");
   result.extra.interrupted = in.get<bool>("interrupted");
   if (result.extra.interrupted && !result.for_batch().content.is_text())
-    throw wire::bad_json{"only a text is 'interrupted'"};
+    throw wire::bad_json{"only a text can be 'interrupted'"};
   return result;
 }
 
