@@ -79,9 +79,9 @@ status check_identity(const store& disk, const node_options& options,
   if (auto read = read_row(disk, keys::starts(), starts); !read.ok())
     return read;
   if (!known && !founds_alone && starts)
-    return refused("holds what a node on its own was told; it can begin a cluster that others "
+    return refused("holds the data of a standalone node; it can start a cluster that others "
                    "join (--nodes with "
-                   + name + " only), not be one of several");
+                   + name + " only), but cannot start as one of several nodes");
   if (known) {
     std::optional<std::string> map;
     if (auto read = read_row(disk, keys::known_map(), map); !read.ok())

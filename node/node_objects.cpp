@@ -61,7 +61,7 @@ status node::restore(const node_options& options, effect& ending) {
   }
   if (restoring)
     return {ec::forbidden, "data directory " + options.data_dir.string()
-                             + " was not restored to the end; give --restore again, or empty it"};
+                             + " was not restored completely; give --restore again, or empty it"};
   return {};
 }
 

@@ -206,11 +206,12 @@ status node::open_http_endpoint(const node_options& options) {
     if (!is_safe)
       return core::http_answer::problem(
         403, name_of(ec::forbidden),
-        "plain orders are taken at a loopback address only: give --admin-cert, or use --http-"
-        "listen 127.0.0.1:7712, and ssh -L from other machines");
+        "admin requests without TLS are accepted at a loopback address only: give --admin-cert, "
+        "or use --http-listen 127.0.0.1:7712, and ssh -L from other machines");
     if (!operators_)
       return core::http_answer::problem(403, name_of(ec::forbidden),
-                                        "this node takes no orders (--admin-listen none)");
+                                        "admin requests are disabled on this node "
+                                        "(--admin-listen none)");
     return operators_->answer(x);
   };
   auto opened = endpoint->open({options.http_host, options.http_port},

@@ -30,8 +30,8 @@ constexpr uint64_t parts_of_memory = 8;
 status node::open_disk(const node_options& options) {
   if (is_backup(options.data_dir))
     return {ec::forbidden, "data directory " + options.data_dir.string()
-                             + " is a backup, or was not restored to the end; give another one to"
-                               " parleyctl backup restore"};
+                             + " is a backup, or was not restored completely; give another "
+                               "directory to parleyctl backup restore"};
   std::string key;
   std::string old_key;
   for (auto [file, out] : {std::pair{&options.data_key, &key}, {&options.old_data_key, &old_key}})

@@ -71,7 +71,7 @@ status prepare_data_directory(const fs::path& dir) {
     return refuse(dir, "is a file");
   if (!fs::exists(rocks, error))
     if (auto name = stranger_in(dir, is_ignorable); !name.empty() && !fs::exists(rocks, error))
-      return refuse(dir, "holds something else (" + name + "); give an empty one");
+      return refuse(dir, "contains unrelated files (" + name + "); give an empty directory");
   if (fs::create_directories(rocks, error); error)
     return {error == std::errc::no_space_on_device ? ec::storage_full : ec::storage_failed,
             refuse(dir, "cannot be created: " + with_advice(error)).text};
@@ -80,7 +80,7 @@ status prepare_data_directory(const fs::path& dir) {
     return refuse(dir, "cannot be written: " + with_advice({errno, std::generic_category()}));
   if (!fs::exists(rocks / "CURRENT", error)) {
     if (auto name = stranger_in(rocks, is_unborn); !name.empty())
-      return refuse(dir, "is damaged or holds something else (rocksdb/" + name
+      return refuse(dir, "is damaged or contains unrelated files (rocksdb/" + name
                            + " without rocksdb/CURRENT); restore a backup");
     (void)sync_directory(dir);
     (void)sync_directory(fs::absolute(dir).parent_path());

@@ -83,11 +83,12 @@ status check_private(const fs::path& file) {
     return {ec::storage_failed, "cannot read " + file.string() + ": " + std::strerror(errno)};
   // Kubernetes mounts a Secret for root and the pod's group, and nobody can change that.
   if (info.st_uid == 0 && (info.st_mode & 037) != 0)
-    return {ec::forbidden, "others than root and its group can use " + file.string()
+    return {ec::forbidden, "users other than root and the file's group can access " + file.string()
                              + ", or the group can change it; chmod 640 it, or give its Secret"
                                " defaultMode: 0440"};
   if (info.st_uid != 0 && (info.st_mode & 077) != 0)
-    return {ec::forbidden, "others than its owner can use " + file.string() + "; chmod 600 it"};
+    return {ec::forbidden,
+            "users other than its owner can access " + file.string() + "; chmod 600 it"};
   return {};
 }
 
@@ -109,7 +110,7 @@ status unlock_to_read(const fs::path& dir, const std::string& key,
     if (disk_cipher::nonce_in(first))
       return forbid(dir, "is encrypted and has lost sealed.key; restore that from a copy");
     if (!key.empty() && !first.empty())
-      return forbid(dir, "is not encrypted; go on without --data-key, or begin with an empty one");
+      return forbid(dir, "is not encrypted; omit --data-key, or start with an empty directory");
     return {};
   }
   if (key.empty())

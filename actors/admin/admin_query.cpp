@@ -175,7 +175,7 @@ void admin_query_state::ask(const admin::change_cluster& x) {
 
 void admin_query_state::ask(const admin::preview_change&) {
   if (!dir_->controller)
-    return refuse(ec::forbidden, "this node is on its own");
+    return refuse(ec::forbidden, "this node is not part of a cluster");
   ask_controller({});
 }
 
@@ -189,7 +189,7 @@ void admin_query_state::show_preview(cluster_report x, const cluster_change& cha
 
 void admin_query_state::ask_controller(std::optional<cluster_change> change) {
   if (!dir_->controller)
-    return change ? refuse(ec::forbidden, "this node is on its own")
+    return change ? refuse(ec::forbidden, "this node is not part of a cluster")
                   : answer(alone(dir_->self, endpoint_->starts, dir_->draining.load(),
                                  dir_->file_board.found().report));
   detail::send_home(self, dir_->controller, parley::ask_cluster{std::move(change)});
@@ -247,7 +247,7 @@ bool admin_query_state::is_led_here(shard_id x) {
   if (leader == dir_->self.value)
     return true;
   if (leader == 0)
-    refuse(ec::retry, "no node leads its shard now: ask again");
+    refuse(ec::retry, "the shard has no leader at the moment: ask again");
   else
     pass_on({leader});
   return false;
@@ -355,13 +355,13 @@ void admin_query_state::show_outcomes() {
   if (session != nullptr && std::holds_alternative<disconnect_devices>(given->what))
     hand_to_routers(*dir_, {parcel{*session, {}, {}, ec::kicked}});
   if (refusal_ == ec::conflict && given != nullptr && is_any<add_key>(given->what))
-    return refuse(refusal_, "all keys of a service have the tenant of its first key, or none; "
-                            "give the same --tenant, or name another service for this key");
+    return refuse(refusal_, "all keys of a service must have the tenant of its first key, or "
+                            "none; give the same --tenant, or name another service for this key");
   auto is_of_token = given != nullptr && is_any<change_service_token>(given->what);
   if (is_of_token && refusal_ == ec::unchanged)
     return refuse(refusal_, "service.token has not been renewed: run this without --finish first");
   if (is_of_token && refusal_ == ec::too_many)
-    return refuse(refusal_, "too many earlier tokens are valid: end them with --finish first");
+    return refuse(refusal_, "too many earlier tokens are valid: revoke them with --finish first");
   if (refusal_ != ec::none && (found_.empty() || !order_.empty()))
     return refuse(refusal_);
   if (auto way = std::get_if<admin::ask_way>(&question_)) {
@@ -386,9 +386,9 @@ void admin_query_state::ask(const admin::follow& x) {
     *user = *std::move(name);
   }
   if (rule.until <= now_of(self).wall)
-    return refuse(ec::too_late, "it would be over already");
+    return refuse(ec::too_late, "the end time of the trace must be in the future");
   if (!dir_->tracer.follow(rule))
-    return refuse(ec::too_many, "as much is followed as can be: stop that first");
+    return refuse(ec::too_many, "too many traces are active; run `trace off` first");
   answer(facts{{"following", dir_->tracer.rules().size()}});
 }
 
@@ -439,11 +439,11 @@ void admin_query_state::ask(const admin::make_backup& x) {
   std::string directory{x.directory};
   if (!directory.empty()) {
     if (!is_path_from_root(directory))
-      return refuse(ec::malformed, "a directory is named from the root");
+      return refuse(ec::malformed, "the backup directory must be an absolute path");
     if (dir_->files.cache_bytes && !x.allow_missing_files)
       return refuse(ec::forbidden, "users' files are not on this node (--files): give --cluster");
     if (!board.begin(directory))
-      return refuse(ec::forbidden, "this node makes another backup now");
+      return refuse(ec::forbidden, "another backup is already running on this node");
     self->send(endpoint_->archiver,
                parley::make_backup{directory, x.rate, x.keep, x.allow_missing_files,
                                    dir_->standing().value_or(standing{})});
@@ -461,7 +461,7 @@ void admin_query_state::ask(const admin::compact&) {
 void admin_query_state::ask(const admin::change_log& x) {
   auto before = log::level_now();
   if (!x.level.empty() && !log::set_level(x.level))
-    return refuse(ec::malformed, "levels are debug, info, warn, error and off");
+    return refuse(ec::malformed, "the log level must be debug, info, warn, error or off");
   answer(facts{{"now", log::level_now()}, {"before", before}});
 }
 
@@ -488,7 +488,8 @@ void admin_query_state::time_is_up(const overdue& x) {
   }
   if (std::holds_alternative<admin::change_cluster>(question_)
       || std::holds_alternative<admin::ask_cluster>(question_))
-    return refuse(ec::retry, "no majority has agreed to it yet: ask how it stands");
+    return refuse(ec::retry,
+                  "a majority of nodes has not confirmed this yet; check `cluster status`");
   if (!purging_.empty())
     return show_purges();
   auto given = std::get_if<admin::give_command>(&question_);
@@ -496,7 +497,7 @@ void admin_query_state::time_is_up(const overdue& x) {
     return show_webhooks_so_far(*given);
   if (std::holds_alternative<admin::ask_erasure>(question_)
       || (given != nullptr && travels(given->what)))
-    return refuse(ec::retry, "not every shard that it concerns has answered: ask again");
+    return refuse(ec::retry, "some of the affected shards have not answered: ask again");
   if (!found_.empty()) {
     found_.push_back({"answers", false});
     return answer(std::move(found_));

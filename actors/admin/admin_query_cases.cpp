@@ -32,12 +32,12 @@ bool is_for(const admin::addressee& to, const command_body& what) {
 
 status check_order(const admin::give_command& x, time_us now) {
   if (!is_for(x.to, x.what))
-    return {ec::malformed, "that command is for another kind of addressee"};
+    return {ec::malformed, "this command does not apply to this kind of target"};
   if (x.reason.size() > limits::order_reason_bytes)
     return {ec::too_large, "the reason is too long"};
   if (auto messages = std::get_if<erase_messages>(&x.what);
       messages != nullptr && messages->seqs.size() > limits::erased_at_once)
-    return {ec::too_large, "those are too many messages for one order"};
+    return {ec::too_large, "too many messages for one command"};
   auto decided = std::get_if<decide_case>(&x.what);
   if (decided == nullptr)
     return {};
@@ -48,7 +48,7 @@ status check_order(const admin::give_command& x, time_us now) {
   if (!decided->tell.empty() && !is_utf8(decided->tell))
     return {ec::bad_text, "the text to tell is not UTF-8"};
   if (decided->decision == record::case_decision::locked && decided->until <= now)
-    return {ec::too_late, "the lock would be over already"};
+    return {ec::too_late, "the end time of the lock must be in the future"};
   return {};
 }
 
@@ -84,7 +84,7 @@ std::string_view words_for(ec code, const command_body& what) {
 bool admin_query_state::has_safety() {
   auto code = dir_->refusal_for(record::format_with_safety);
   if (code == ec::retry)
-    refuse(code, "the nodes are about to agree on that: ask again");
+    refuse(code, "the nodes are still agreeing on the disk format: ask again");
   else if (code != ec::none)
     refuse(code, "not all nodes of the cluster can do that yet: start them, or finish the upgrade");
   return code == ec::none;

@@ -89,7 +89,7 @@ frame admin_query_state::why_not_asked(node_id node) const {
     return refusal_of_node(ec::no_request, node, "is not in the cluster");
   auto info = dir_->peers.info_of(node);
   if (info && info->reads < record::format_with_operations)
-    return refusal_of_node(ec::forbidden, node, "runs an older build: ask that one");
+    return refusal_of_node(ec::forbidden, node, "runs an older build: connect to it directly");
   // A node may be known to lead a moment before it has said what it is.
   return info || passed_on_ ? frame{} : refusal_of_node(ec::unresponsive, node, "is unreachable");
 }
@@ -140,7 +140,7 @@ void admin_query_state::show_answers() {
   for (auto& x : answers_.items)
     if (x.reply.empty())
       x.reply = refusal_of_node(passed_on_ ? ec::retry : ec::unresponsive, x.node,
-                                "did not answer in time; it may have done it or not");
+                                "did not answer in time; the outcome is unknown");
   if (passed_on_)
     return answer_as(answers_.items.front());
   auto relayed = std::get_if<admin::at_nodes>(&question_);

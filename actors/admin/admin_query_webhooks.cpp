@@ -24,10 +24,11 @@ std::string_view words_for(ec code) {
     case ec::conflict:
       return "another webhook has this URL, or there is a before-send hook already";
     case ec::too_many:
-      return "there are as many webhooks as can be";
+      return "the maximum number of webhooks is reached; remove one first";
     case ec::forbidden:
-      return "a before-send hook has a time-out and a way to fail; only others have events, "
-             "users, tags, content, an own key and replays; a feed has no URL, secret or test";
+      return "only a before-send hook can have a timeout and a failure mode; it cannot have "
+             "events, users, tags, content, an own key or replays; a feed cannot have a URL, a "
+             "secret or a test";
     default:
       return {};
   }

@@ -85,7 +85,7 @@ void http_client::post(http_post x, std::function<void(http_result)> then) {
 std::string http_client::why_not(const std::string& url, bool by_key) const {
   auto at = http_transfer::parse(url);
   if (!at)
-    return "a URL begins with http:// or https://, and has a host but no user or password";
+    return "a URL must begin with http:// or https://, and have a host but no user or password";
   if (!core::network::parse(at->host))
     return {};
   return std::string{pool_->how.rules.why_not(at->host, by_key, at->https)};

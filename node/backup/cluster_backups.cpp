@@ -56,7 +56,7 @@ status cluster_backups::begin_job(admin::cluster_backup job, cause why) {
   if (stopped_.stop_requested())
     return {ec::stopping, std::string{text_of(ec::stopping)}};
   if (!endpoint_->cluster_backups->begin(job.plan.target))
-    return {ec::forbidden, "this node makes or verifies a cluster backup now"};
+    return {ec::forbidden, "this node is already creating or verifying a cluster backup"};
   endpoint_->cluster_backups->write([&job](auto& x) { x.verifies = job.what == job_verb::verify; });
   job_ = std::jthread{[this, job, why](const std::stop_token& stop) { run(job, why, stop); }};
   return {};
@@ -65,7 +65,7 @@ status cluster_backups::begin_job(admin::cluster_backup job, cause why) {
 status cluster_backups::cancel() {
   std::lock_guard lock{mutex_};
   if (!endpoint_->cluster_backups->cancel())
-    return {ec::no_request, "this node makes and verifies no backup"};
+    return {ec::no_request, "no backup or verification is running on this node"};
   job_.request_stop();
   return {};
 }
@@ -73,7 +73,7 @@ status cluster_backups::cancel() {
 status cluster_backups::take(const admin::backup_step& x, admin::backup_part& part) {
   if (x.what == admin::backup_step::verb::prepare && x.id != attempt_
       && endpoint_->cluster_backups->now().is == job_state::running)
-    return {ec::conflict, "it makes or verifies a cluster backup now"};
+    return {ec::conflict, "it is already creating or verifying a cluster backup"};
   if (x.what >= admin::backup_step::verb::cut)
     return shipping_.take(x, part);
   part.after = shipping_.state_at(x.plan.target).value_or(shipping_state{}).beat;

@@ -147,7 +147,7 @@ operator_calls::identify_service(const call& x) const {
   if ((std::get<int64_t>(found.at(1).value) & scope::webhooks) == 0)
     return problem(ec::forbidden, x.path.starts_with("webhooks")
                                     ? "this API key lacks the scope webhooks"
-                                    : "an API key is only good for webhooks here");
+                                    : "on this port, an API key can only manage webhooks");
   return caller{
     {x.peer, admin::key_kind::api, *service + "/" + std::get<std::string>(found.at(0).value)}};
 }
@@ -163,7 +163,8 @@ core::http_answer operator_calls::trade_code(const call& x) const {
     return in_json(201, {{"token", *token}});
   audit("event=admin-refused from={} reason=wrong-code", x.peer);
   return core::http_answer::problem(401, name_of(ec::wrong_credentials),
-                                    "this link was used or is too old: run parleyctl dashboard");
+                                    "this link was already used or has expired: run parleyctl "
+                                    "dashboard");
 }
 
 core::http_answer operator_calls::answer_about_session(const call& x, const caller& by) const {

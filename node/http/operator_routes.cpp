@@ -28,7 +28,7 @@ std::string text_in(wire::fields& in, std::string_view name) {
 std::string read_sha256(std::string_view text) {
   auto hash = from_hex(text);
   if (!hash || hash->size() != limits::file_hash_bytes)
-    throw wire::bad_json{"a file is named by its SHA-256: 64 hexadecimal digits"};
+    throw wire::bad_json{"a file must be identified by its SHA-256: 64 hexadecimal digits"};
   return *std::move(hash);
 }
 
@@ -60,7 +60,7 @@ operator_request read_decision(const case_id& of, std::string_view word, wire::f
   if (word == "lock") {
     auto seconds = in.need<uint64_t>("seconds");
     if (std::cmp_greater(seconds, std::chrono::seconds{limits::moderator_lock_max}.count()))
-      throw wire::bad_json{"'seconds' is more than 30 days"};
+      throw wire::bad_json{"'seconds' must be at most 30 days"};
     what.decision = record::case_decision::locked;
     what.until = now + static_cast<time_us>(seconds) * 1'000'000;
   }
@@ -131,7 +131,7 @@ admin::request_body at_nodes_in(wire::fields& in, admin::request_body what) {
 nlohmann::json arguments_of(const operator_call& x) {
   auto result = x.body.empty() ? nlohmann::json::object() : wire::parse_json(x.body);
   if (!result.is_object())
-    throw wire::bad_json{"the body is no object in JSON"};
+    throw wire::bad_json{"the body must be a JSON object"};
   for (auto& [name, value] : x.query.items()) {
     if (!result[name].is_null() && result[name] != value)
       throw wire::bad_json{"'" + name + "' is in the query and in the body; give it once"};

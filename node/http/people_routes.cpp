@@ -21,14 +21,16 @@ admin::addressee user_in_path(const route_input& x) {
     return text.substr(1);
   if (auto id = parse_hex<user_id>(text))
     return *id;
-  throw wire::bad_json{"a user in a path is @NAME, or an id of 32 hexadecimal digits, or id:ID"};
+  throw wire::bad_json{
+    "a user in a path must be @NAME, or an id of 32 hexadecimal digits, or id:ID"};
 }
 
 uint64_t number_in_path(std::string_view text, uint64_t most = UINT64_MAX) {
   uint64_t result = 0;
   auto [end, wrong] = std::from_chars(text.data(), text.data() + text.size(), result);
   if (wrong != std::errc{} || end != text.data() + text.size() || result > most)
-    throw wire::bad_json{"'" + std::string{text} + "' in the path is no number of its range"};
+    throw wire::bad_json{"'" + std::string{text}
+                         + "' in the path must be a number in the valid range"};
   return result;
 }
 
@@ -62,7 +64,7 @@ people_request read_new_key(const route_input& x) {
   for (auto word : x.in.need<std::vector<std::string_view>>("scopes")) {
     auto at = std::ranges::find(scope::names, word);
     if (at == scope::names.end())
-      throw wire::bad_json{"'scopes' may have " + scope::in_words(scope::all)};
+      throw wire::bad_json{"'scopes' can contain only " + scope::in_words(scope::all)};
     key.allows |= static_cast<scopes>(1 << (at - scope::names.begin()));
   }
   return admin::give_command{user_in_path(x), std::move(key)};
@@ -73,7 +75,7 @@ people_request read_way(const route_input& x) {
   admin::ask_way way{conversation_named(x.names.front()), {}};
   (x.names.size() == 2 ? way.which.seq : way.which.counter) = number_in_path(x.names.back());
   if (x.names.size() == 3 && !from_hex(x.names[1], way.which.device))
-    throw wire::bad_json{"a device is an id of 16 hexadecimal digits"};
+    throw wire::bad_json{"a device must be an id of 16 hexadecimal digits"};
   return way;
 }
 
@@ -149,7 +151,7 @@ conversation_id conversation_named(std::string_view text) {
   auto other = normalize_name(text.substr(std::min(comma + 1, text.size())));
   if (!one || !other)
     throw wire::bad_json{
-      "a conversation is an id of 32 hexadecimal digits, or NAME,NAME, or key:KEY"};
+      "a conversation must be an id of 32 hexadecimal digits, or NAME,NAME, or key:KEY"};
   return direct_conversation(user_of(*one), user_of(*other));
 }
 

@@ -45,7 +45,7 @@ change_webhook read_values(change_webhook::verb what, webhook_id id, wire::field
   x.events = words_in(in, "events");
   for (auto& text : words_in(in, "rooms"))
     if (!from_hex(text, x.rooms.emplace_back()))
-      throw wire::bad_json{"'rooms' has ids of 32 hexadecimal digits, or key:KEY"};
+      throw wire::bad_json{"'rooms' must contain ids of 32 hexadecimal digits, or key:KEY"};
   x.users = words_in(in, "users");
   x.kinds = words_in(in, "kinds");
   x.content = in.get<bool>("content");

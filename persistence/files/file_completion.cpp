@@ -85,7 +85,7 @@ status file_completion::read_some() {
 
 status file_completion::finish() {
   if (whole_.finish() != key_.file.hash_bytes())
-    return {ec::bad_file, path_.string() + " is not what its name says"};
+    return {ec::bad_file, path_.string() + " does not match its hash"};
   if (!store_.space_.allows(sums_.size()))
     return {ec::storage_full, "the disk is nearly full"};
   if (auto cut = file_.cut(key_.file.size); !cut.ok())

@@ -25,16 +25,17 @@ bool is_s3(std::string_view target) noexcept {
 
 std::string why_not_target(std::string_view target) {
   if (target.size() > limits::target_bytes)
-    return "a target has at most " + std::to_string(limits::target_bytes) + " bytes";
+    return "a target can have at most " + std::to_string(limits::target_bytes) + " bytes";
   if (!is_s3(target))
     return target.starts_with('/')
                && std::ranges::none_of(target, [](unsigned char c) { return c < ' '; })
              ? ""
-             : "a target is s3://BUCKET/PREFIX, or a directory named from the root";
+             : "a target must be s3://BUCKET/PREFIX or the absolute path of a directory";
   auto path = "/" + std::string{target.substr(s3_scheme.size())};
   if (path.size() == 1 || !std::ranges::all_of(path, is_safe_in_url) || path.find("//") != path.npos
       || path.find("/.") != path.npos)
-    return "a target in S3 is s3://BUCKET/PREFIX, with a-z, A-Z, digits and . _ - between slashes";
+    return "a target in S3 must be s3://BUCKET/PREFIX, with a-z, A-Z, digits and . _ - between "
+           "slashes";
   return {};
 }
 

@@ -42,26 +42,25 @@ std::string_view why_not(key_kind key, const request_body& x) {
   if (key > key_kind::node)
     return "this node does not know the kind of this key";
   if (key != key_kind::node && is_for_nodes(x))
-    return "only nodes ask that of each other";
+    return "this request is internal to the cluster's nodes";
   if (key != key_kind::api
       && (std::holds_alternative<at_nodes>(x) || std::holds_alternative<open_dashboard>(x)))
     return {}; // Each request that follows is checked.
   if (key == key_kind::viewer && std::holds_alternative<ask_log>(x))
-    return "the lines of logs need admin.key";
+    return "reading logs requires admin.key";
   if (key == key_kind::moderator && !is_for_moderators(x))
-    return "this key is only good for reading and deciding cases";
+    return "this key can only read and decide moderation cases";
   auto given = std::get_if<give_command>(&x);
   auto of_webhooks = given != nullptr && is_of_webhooks(given->what);
   if (key == key_kind::api && !of_webhooks)
-    return "an API key is only good for webhooks here";
+    return "on this port, an API key can only manage webhooks";
   if (key == key_kind::viewer && of_webhooks) // A URL may be a secret, and a listener gets texts.
     return "webhooks need admin.key";
   if (key == key_kind::viewer && given != nullptr
       && is_any<change_push, show_push, test_push, show_setup, explain_delivery>(given->what))
     return "push notifications need admin.key";
   if (key == key_kind::viewer && !word_of(x).empty())
-    return is_for_moderators(x) ? "cases need moderator.key or admin.key"
-                                : "this key is only good for looking";
+    return is_for_moderators(x) ? "cases need moderator.key or admin.key" : "this key is read-only";
   return {};
 }
 

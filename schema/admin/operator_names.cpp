@@ -21,7 +21,7 @@ bool is_marked_room(std::string_view text) noexcept {
 
 std::string why_no_tenant(std::string_view text) {
   return is_tenant_name(text) ? ""
-                              : "the name of a tenant is 1 to "
+                              : "the name of a tenant must be 1 to "
                                   + std::to_string(limits::tenant_bytes) + " bytes of UTF-8";
 }
 

@@ -22,14 +22,14 @@ size_t end_of(const mention_span& x) {
 /// Returns what is wrong with the place of a span that follows the byte `from`, or an empty text.
 std::string why_misplaced(const mention_span& x, std::string_view text, size_t from) {
   if (x.offset < from)
-    return "must begin behind the span before it";
+    return "must begin after the span before it";
   if (end_of(x) > text.size())
     return "must end within the text";
   if (x.length < 2 || x.length > limits::mention_span_bytes)
     return "must have 2 to " + std::to_string(limits::mention_span_bytes) + " bytes";
   if (text[x.offset] != '@')
     return "must begin at an @";
-  return is_utf8(text.substr(x.offset, x.length)) ? "" : "must end behind a whole character";
+  return is_utf8(text.substr(x.offset, x.length)) ? "" : "must end at a character boundary";
 }
 
 /// Adds a span for each @ with a derived name between two bytes of the text.
@@ -67,7 +67,7 @@ std::string why_wrong_spans(const content& x) {
   if (!x.has_mention_spans())
     return {};
   if (!x.is_text())
-    return "'mention_spans' stand beside a text; if sealed, inside the body";
+    return "'mention_spans' require a text; in a sealed message they must be inside the body";
   size_t from = 0;
   for (auto& span : x.extra->mention_spans) {
     auto why = normalize_name(span.user) == span.user ? why_misplaced(span, x.body, from)

@@ -89,7 +89,7 @@ time_us checked_date(std::string_view name, const json_token& x, const written_t
   if (!date.has_zone)
     refuse_ambiguous(name, x, "UTC or your local time: add Z, or an offset such as +01:00");
   if (date.time < 0)
-    refuse_value(name, "a time from 1970 on, or be left out", x.tree());
+    refuse_value(name, "a time in 1970 or later, or be left out", x.tree());
   return date.time;
 }
 
@@ -102,7 +102,7 @@ void refuse_value(std::string_view name, std::string_view right, const nlohmann:
 
 fields::fields(const json_token& from, json_context& context) : from_(from), context_(context) {
   if (!from.is<json_token::object>())
-    throw bad_json{"this is no object"};
+    throw bad_json{"expected a JSON object"};
 }
 
 fields::fields(const nlohmann::json& from, json_context& context)
@@ -137,7 +137,7 @@ void fields::end() const {
     if (!x.is<std::nullptr_t>() && std::ranges::find(read_, &x) == read_.end())
       unknown = std::min(unknown.value_or(x.name), x.name);
   if (unknown)
-    throw bad_json{"'" + std::string{*unknown} + "' is not known here"};
+    throw bad_json{"'" + std::string{*unknown} + "' is not a known field"};
 }
 
 void fields::skip_rest() {
@@ -209,7 +209,7 @@ std::string_view fields::only_of(std::initializer_list<std::string_view> names) 
       continue;
     if (!found.empty())
       throw bad_json{"'" + std::string{found} + "' and '" + std::string{name}
-                     + "' do not go together"};
+                     + "' cannot be used together"};
     found = name;
   }
   if (!found.empty())
@@ -217,7 +217,7 @@ std::string_view fields::only_of(std::initializer_list<std::string_view> names) 
   std::string all;
   for (auto name : names)
     all.append(all.empty() ? "" : ", ").append(name);
-  throw bad_json{"one of these is missing: " + all};
+  throw bad_json{"one of these is required: " + all};
 }
 
 std::string_view fields::get_bytes(std::string_view name) {

@@ -206,7 +206,7 @@ frame read_request(uint64_t number, std::string_view member, const json_token& g
   auto& members = in_json::ClientFrame::members;
   auto at = std::ranges::find(members, member);
   if (member.empty() || at == std::end(members))
-    throw bad_json{"'" + std::string{member} + "' is no request"};
+    throw bad_json{"'" + std::string{member} + "' is not a known request"};
   if (!given.is<json_token::object>())
     refuse_value(member, "an object", given.tree());
   json_context context{by};

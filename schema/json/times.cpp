@@ -111,7 +111,7 @@ std::optional<written_time> read_date(std::string_view text) {
 std::string read_moment(std::string_view text, time_us& out) {
   auto found = read_date(text);
   if (!found || !found->exists || !found->has_zone || found->time <= 0)
-    return std::string{text} + " is no time such as 2026-12-29 or 2026-12-29T06:00Z";
+    return std::string{text} + " is not a time such as 2026-12-29 or 2026-12-29T06:00Z";
   out = found->time;
   return {};
 }

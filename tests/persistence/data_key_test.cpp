@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(a_plain_directory_is_left_alone_without_a_key_and_refused_w
   BOOST_TEST(!fs::exists(dir));
   BOOST_TEST(open().text == "");
   BOOST_TEST(unlock("").text == "");
-  BOOST_TEST(refused_with("is not encrypted; go on without --data-key", first_key));
+  BOOST_TEST(refused_with("is not encrypted; omit --data-key", first_key));
   BOOST_TEST(!fs::exists(sealed));
 }
 
@@ -190,7 +190,7 @@ BOOST_AUTO_TEST_CASE(a_key_is_64_digits_in_a_file_of_its_owner) {
   BOOST_REQUIRE(::geteuid() != 0 || ::chown(file.c_str(), 10001, 10001) == 0);
   auto open_to_others = read_data_key(file, found);
   BOOST_TEST(open_to_others.text
-             == "others than its owner can use " + file.string() + "; chmod 600 it");
+             == "users other than its owner can access " + file.string() + "; chmod 600 it");
   fs::permissions(file, fs::perms{0600});
   BOOST_TEST(read_data_key(file, found).text == "");
   BOOST_TEST(found == first_key);

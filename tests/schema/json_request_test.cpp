@@ -94,18 +94,18 @@ BOOST_AUTO_TEST_CASE(what_an_answer_said_is_understood_again) {
 
 BOOST_AUTO_TEST_CASE(a_mistake_is_named) {
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"txt", "hi"}})
-             == "one of these is missing: text, kind, file, location, sealed");
+             == "one of these is required: text, kind, file, location, sealed");
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", "hi"}, {"colour", 1}})
-             == "'colour' is not known here");
+             == "'colour' is not a known field");
   BOOST_TEST(complaint_of("send", {{"to", "@bob"}, {"text", 1}}) == "'text' must be a text, not 1");
   BOOST_TEST(complaint_of("send", {{"text", "hi"}}) == "'to' is missing");
-  BOOST_TEST(complaint_of("shout", {}) == "'shout' is no request");
+  BOOST_TEST(complaint_of("shout", {}) == "'shout' is not a known request");
   BOOST_TEST(complaint_of("read", {{"conversation", "@bob"}, {"seq", -1}})
              == "'seq' must be a whole number from 0 to 18446744073709551615, not -1");
   BOOST_TEST(
     complaint_of("change_room",
                  {{"room", "00000000000000010000000000000002"}, {"title", "a"}, {"quiet", true}})
-    == "'title' and 'quiet' do not go together");
+    == "'title' and 'quiet' cannot be used together");
 }
 
 /// Whether JSON has no words for it: it is asked for over HTTP, or never.

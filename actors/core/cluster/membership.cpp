@@ -94,9 +94,9 @@ bool holds_any(const cluster_map& map, node_id who) {
 }
 
 status still_growing(const cluster_map& map) {
-  return refused("everything is on one node until " + std::to_string(limits::raft_voters_min)
-                 + " are there, and " + std::to_string(staying(map))
-                 + " are: let others join first");
+  return refused("all data stays on one node until " + std::to_string(limits::raft_voters_min)
+                 + " nodes have joined, and the cluster has " + std::to_string(staying(map))
+                 + ": let others join first");
 }
 
 struct applier {
@@ -108,7 +108,7 @@ struct applier {
 
   status operator()(const join_node& x, node_id replaced = {}) {
     if (!x.node)
-      return refused("a node has a number from 1 to 65535");
+      return refused("a node number must be from 1 to 65535");
     if (map.was_removed(x.node))
       return refused(name(x.node) + " was removed; a machine that comes back needs a new number");
     auto inherits_address = replaced && map.find(replaced)->at == x.at;
@@ -143,8 +143,8 @@ struct applier {
     if (!is_grown(map) && holds_any(map, x.node))
       return still_growing(map);
     if (is_grown(map) && staying(map) <= map.replicas)
-      return refused("everything is kept on " + std::to_string(map.replicas)
-                     + " nodes, and no more are there: let another one join first");
+      return refused("all data is replicated on " + std::to_string(map.replicas)
+                     + " nodes, and the cluster has no spare node: let another one join first");
     node->leaving = true;
     hand_over(map, x.node);
     return {};
@@ -197,7 +197,7 @@ struct applier {
   status operator()(const prefer_zone& x) {
     auto stays_there = [&x](const cluster_node& y) { return !y.leaving && y.zone == x.zone; };
     if (!x.zone.empty() && std::ranges::none_of(map.nodes, stays_there))
-      return refused("no node that stays is in the zone '" + x.zone
+      return refused("no remaining node is in the zone '" + x.zone
                      + "'; cluster status shows the zones");
     map.preferred_zone = x.zone;
     if (!x.zone.empty() && is_grown(map))
@@ -210,7 +210,7 @@ struct applier {
     if (!node)
       return refused(name(x.node) + " is not in the cluster");
     if (node->disk != 0 && node->disk != x.disk)
-      return refused(name(x.node) + " has another disk than the cluster knows");
+      return refused(name(x.node) + " has a different disk from the one that it joined with");
     node->disk = x.disk;
     return {};
   }

@@ -28,18 +28,18 @@ bool is_visible_setting(std::string_view x) {
 
 std::string check_sizes(const push_app& x) {
   if (x.name.size() > limits::push_app_name_bytes || !is_plain_setting(x.name, "-_."))
-    return "the name of a push app has 1 to " + std::to_string(limits::push_app_name_bytes)
+    return "the name of a push app must have 1 to " + std::to_string(limits::push_app_name_bytes)
            + " letters, digits, '-', '_' or '.'";
   if (x.key.size() > limits::push_key_bytes)
-    return "a key has at most " + std::to_string(limits::push_key_bytes) + " bytes";
+    return "a key can have at most " + std::to_string(limits::push_key_bytes) + " bytes";
   if (x.hosts.size() > limits::push_hosts)
-    return "an app has at most " + std::to_string(limits::push_hosts) + " hosts";
+    return "an app can have at most " + std::to_string(limits::push_hosts) + " hosts";
   auto is_long = [](const std::string& y) { return y.size() > limits::push_setting_bytes; };
   if (std::ranges::any_of(x.hosts, is_long) || is_long(x.key_id) || is_long(x.issuer)
       || is_long(x.topic) || is_long(x.url) || is_long(x.token_url) || is_long(x.public_key))
-    return "a setting has at most " + std::to_string(limits::push_setting_bytes) + " bytes";
+    return "a setting can have at most " + std::to_string(limits::push_setting_bytes) + " bytes";
   if (x.provider != push_provider::web && !x.hosts.empty())
-    return "only Web Push has hosts";
+    return "only Web Push can have hosts";
   return {};
 }
 
@@ -69,7 +69,7 @@ std::string check_signing_key(const push_app& x) {
 std::string check_provider_url(const std::string& what, const std::string& url, bool has_path) {
   auto at = origin::of(url);
   if (!at || (!has_path && at->text != url))
-    return what + " must be https://HOST or https://HOST:PORT in small letters, "
+    return what + " must be https://HOST or https://HOST:PORT in lower case, "
            + (has_path ? "and a path" : "without a path");
   if (!at->https && !is_loopback_host(at->host))
     return what + " may begin with http:// only on loopback";
@@ -104,7 +104,7 @@ std::string check_web_app(const push_app& x) {
     return "Web Push needs a contact, such as mailto:ops@example.org or https://example.org";
   for (auto& host : x.hosts)
     if (auto at = origin::of("https://" + host); !at || at->authority() != host || host[0] == '[')
-      return "a host is HOST or HOST:PORT in small letters, such as push.example.org";
+      return "a host must be HOST or HOST:PORT in lower case, such as push.example.org";
   return {};
 }
 

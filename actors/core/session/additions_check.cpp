@@ -38,7 +38,7 @@ complaint check_poll(const wire::content& x) {
     return {ec::malformed, "a poll needs a 'text', which is its question"};
   if (poll.options.size() < 2 || poll.options.size() > limits::poll_options)
     return {ec::malformed,
-            "a poll has 2 to " + std::to_string(limits::poll_options) + " 'options'"};
+            "a poll must have 2 to " + std::to_string(limits::poll_options) + " 'options'"};
   if (poll.votes > poll.options.size())
     return {ec::malformed, "'votes' must not exceed the number of 'options'"};
   for (auto option : poll.options) {
@@ -127,7 +127,7 @@ complaint check_additions(const wire::content& x) {
   if (x.as_sealed() != nullptr && (!extra.summary.empty() || !extra.push.empty() || extra.poll))
     return {
       ec::sealed_only,
-      "a sealed message has no 'poll' and no 'push', and its 'summary' stands inside its body"};
+      "a sealed message cannot have 'poll' or 'push', and its 'summary' must be inside its body"};
   return first_of(
     {check_short_text("summary", extra.summary, limits::summary_bytes),
      check_short_text("push.title", extra.push.title, limits::summary_bytes),
@@ -146,7 +146,7 @@ complaint check_picture(std::string_view bytes, size_t most) {
 
 complaint check_additions(const wire::annotate& x) {
   if (!x.picture.empty() && (x.name != wire::link_preview || x.data.empty()))
-    return {ec::malformed, "only the annotation 'preview' has a 'picture', beside its 'data'"};
+    return {ec::malformed, "only the annotation 'preview' can have a 'picture', beside its 'data'"};
   return first_of({check_label("annotation", x.name), check_data(x.data, limits::annotation_bytes),
                    check_picture(x.picture, limits::link_picture_bytes)});
 }

@@ -194,7 +194,7 @@ complaint check_tags(const std::vector<std::string_view>& xs) {
     if (x.size() > limits::tag_bytes)
       return over(limits::tag_bytes, "bytes in a tag");
     if (x.empty() || x.starts_with('@') || !is_utf8(x))
-      return {ec::bad_text, "a tag is UTF-8, is not empty, and does not begin with @"};
+      return {ec::bad_text, "a tag must be non-empty UTF-8 and must not begin with @"};
   }
   return ec::none;
 }
@@ -202,7 +202,7 @@ complaint check_tags(const std::vector<std::string_view>& xs) {
 complaint check_extras(const wire::extras& xs) {
   for (auto x : xs)
     if (x != wire::with_people && x != wire::with_data)
-      return {ec::malformed, "'with' may have people and data"};
+      return {ec::malformed, "'with' can contain only people and data"};
   return ec::none;
 }
 
@@ -210,8 +210,8 @@ complaint check_lease(uint32_t seconds) {
   if (std::chrono::seconds lease{seconds};
       seconds == 0 || (lease >= limits::feed_lease_min && lease <= limits::feed_lease_max))
     return ec::none;
-  return {ec::malformed, "a lease has " + std::to_string(limits::feed_lease_min.count()) + " to "
-                           + std::to_string(limits::feed_lease_max.count()) + " seconds"};
+  return {ec::malformed, "a lease must last " + std::to_string(limits::feed_lease_min.count())
+                           + " to " + std::to_string(limits::feed_lease_max.count()) + " seconds"};
 }
 
 } // namespace parley::core

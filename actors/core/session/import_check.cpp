@@ -27,7 +27,7 @@ complaint check_head(const wire::conversation_head& x, bool is_direct) {
   if (auto wrong = check_disappearing(x.disappearing); wrong != ec::none)
     return wrong;
   if (x.inviters > wire::imported_inviters::owner)
-    return {ec::malformed, "'inviters' is no role"};
+    return {ec::malformed, "'inviters' must be a valid role"};
   wire::create_room room{.title = x.title,
                          .members{},
                          .access = x.access,
@@ -79,15 +79,15 @@ bool is_bare(const wire::imported_message& x) {
 /// The room checks it against the message that it continues.
 complaint check_continuation(const wire::imported_message& x) {
   if (!is_bare(x) || x.deleted || x.seqs() == 0)
-    return {ec::malformed, "'continues' goes with 'reactions' or 'ballots', and else only with "
-                           "'sender', 'time' and an empty 'text'"};
+    return {ec::malformed, "'continues' requires 'reactions' or 'ballots'; the only other "
+                           "fields allowed are 'sender', 'time' and an empty 'text'"};
   return check_reactions(x.reactions);
 }
 
 complaint check_deleted(const wire::imported_message& x) {
   if (is_bare(x) && x.seqs() == 1)
     return ec::none;
-  return {ec::malformed, "a deleted message has only 'sender', 'time' and an empty 'text'"};
+  return {ec::malformed, "a deleted message can have only 'sender', 'time' and an empty 'text'"};
 }
 
 complaint check_message(const wire::imported_message& x) {
@@ -119,7 +119,7 @@ complaint check_scheduled(const std::vector<wire::imported_message>& xs) {
     if (auto why = wire::why_wrong_scheduled(x); !why.empty())
       return {ec::malformed, why};
     if (x.sender != xs.front().sender)
-      return {ec::malformed, "the scheduled messages of a batch have one 'sender'"};
+      return {ec::malformed, "the scheduled messages of a batch must have the same 'sender'"};
     if (auto wrong = check_message(x); wrong != ec::none)
       return wrong;
   }
@@ -140,35 +140,38 @@ complaint check_member(const wire::member_state& x, seq_t end) {
     auto fits = stay.last == 0 ? &stay == &x.stays.back() && stay.first <= end
                                : stay.first <= stay.last && stay.last < end;
     if (!fits || stay.first <= std::exchange(before, stay.last))
-      return {ec::malformed, "'stays' are ranges of imported seqs, in order and apart"};
+      return {ec::malformed, "'stays' must be ordered, non-overlapping ranges of imported seqs"};
   }
   if (std::ranges::any_of(x.hidden, [end](seq_t seq) { return seq == 0 || seq >= end; }))
-    return {ec::malformed, "'hidden' has the seqs of imported messages"};
+    return {ec::malformed, "'hidden' must contain the seqs of imported messages"};
   auto wrong = check_disappearing(x.disappearing);
   return wrong != ec::none ? wrong : check_data(x.data, limits::member_data_bytes);
 }
 
 complaint check_outline(const wire::import_batch& x) {
   if (int{bool{x.room}} + int{!x.key.empty()} + int{!x.users.empty()} != 1)
-    return {ec::malformed, "exactly one of 'room', 'key' and 'users' names the conversation"};
+    return {ec::malformed,
+            "exactly one of 'room', 'key' and 'users' must identify the conversation"};
   if (!x.key.empty() && !is_app_id(x.key))
     return over(limits::app_id_bytes, "bytes of UTF-8 in a key");
   if (!x.users.empty() && (x.users.size() != 2 || !x.bans.empty() || x.dissolved))
-    return {ec::malformed, "a direct chat has two 'users', no bans, and is not dissolved"};
+    return {ec::malformed,
+            "a direct chat must have two 'users', and cannot have bans or be dissolved"};
   if (x.users.empty() && std::ranges::any_of(x.members, &wire::member_state::unlisted))
-    return {ec::malformed, "only a user of a direct chat is 'unlisted'"};
+    return {ec::malformed, "only a user of a direct chat can be 'unlisted'"};
   if (!x.key.empty() && x.head && x.head->orphaned)
-    return {ec::malformed, "a room with a key is managed, and so is not 'orphaned'"};
+    return {ec::malformed, "a room with a key is managed, and so cannot be 'orphaned'"};
   auto is_for_rooms = [](auto& y) {
     return y.pinned || (y.content.extra && y.content.extra->mention_all);
   };
   if (!x.users.empty() && std::ranges::any_of(x.messages, is_for_rooms))
-    return {ec::malformed, "a direct chat has neither 'pinned' nor 'mention_all'"};
+    return {ec::malformed, "a direct chat cannot have 'pinned' or 'mention_all'"};
   if (!x.messages.empty() && (!x.members.empty() || !x.bans.empty() || !x.scheduled.empty()))
-    return {ec::malformed, "members, bans and 'scheduled' come in batches behind the messages"};
+    return {ec::malformed,
+            "members, bans and 'scheduled' must be in separate batches after the messages"};
   for (size_t i = 1; i < x.messages.size(); ++i)
     if (x.messages[i].continues != 0)
-      return {ec::malformed, "only the first message of a batch 'continues' another"};
+      return {ec::malformed, "only the first message of a batch can have 'continues'"};
   auto records = x.messages.size() + x.members.size() + x.bans.size();
   for (auto& message : x.messages)
     records += message.reactions.size() + message.ballots.size();

@@ -78,7 +78,7 @@ fault fault_of_signature(const token_parts& x, const jwt_keys& keys) {
     return result;
   }
   if (std::ranges::none_of(named, [&algorithm](auto key) { return key->takes(algorithm); }))
-    return refusal("the token's algorithm (alg) is not that of the key",
+    return refusal("the token's algorithm (alg) does not match the key",
                    "it is " + quoted_member(x.header, "alg") + ", and the key is for "
                      + named.front()->algorithms.front());
   for (auto key : named)
@@ -107,7 +107,7 @@ fault fault_of_times(const json& claims, time_us now) {
   auto begin = claims.value("nbf", json(today));
   auto clock = ", and this node's clock says " + std::to_string(now / 1'000'000);
   if (!end.is_number())
-    return refusal("the token's end (exp) must be a number",
+    return refusal("the token's expiry (exp) must be a number",
                    "it is " + quoted_member(claims, "exp"));
   if (!begin.is_number())
     return refusal("the token's start (nbf) must be a number",
@@ -124,8 +124,8 @@ fault fault_of_times(const json& claims, time_us now) {
 fault fault_of_issuer(const json& claims, const std::string& issuer) {
   if (issuer.empty() || text_of_member(claims, "iss") == issuer)
     return std::nullopt;
-  return refusal("the token is of another issuer (iss)",
-                 "it is " + quoted_member(claims, "iss") + ", and --jwt-issuer wants " + issuer);
+  return refusal("the token is from another issuer (iss)",
+                 "it is " + quoted_member(claims, "iss") + ", and --jwt-issuer requires " + issuer);
 }
 
 /// Anybody can enter an address at a provider, but only its owner can verify it.
@@ -213,7 +213,7 @@ jwt_verdict check_jwt(std::string_view token, const jwt_rules& rules, const jwt_
                       std::string_view bearer, time_us now) {
   auto x = parts_of(token);
   if (!x)
-    return refusal("this is no JSON Web Token: it must be three parts in Base64, with dots");
+    return refusal("this is not a JSON Web Token: it must be three Base64 parts separated by dots");
   if (auto forged = fault_of_signature(*x, keys))
     return *forged;
   for (auto& found :

@@ -179,10 +179,10 @@ status read_key_file(std::string_view bytes, const std::string& algorithm, jwt_k
   constexpr std::string_view begin = "-----BEGIN ";
   if (algorithm.starts_with("HS")) {
     if (bytes.starts_with(begin))
-      return {ec::malformed, "a public key is no secret for " + algorithm};
+      return {ec::malformed, "a public key cannot be used as the secret for " + algorithm};
     if (bytes.size() < limits::jwt_secret_bytes_min)
-      return {ec::malformed,
-              "a secret has at least " + std::to_string(limits::jwt_secret_bytes_min) + " bytes"};
+      return {ec::malformed, "a secret must have at least "
+                               + std::to_string(limits::jwt_secret_bytes_min) + " bytes"};
     out = {{{}, {algorithm}, std::string{bytes}}};
     return {};
   }
@@ -194,7 +194,7 @@ status read_key_file(std::string_view bytes, const std::string& algorithm, jwt_k
       out.push_back({{}, {algorithm}, {}, std::move(key)});
     else if (bytes.substr(at).starts_with("-----BEGIN PUBLIC KEY-----"))
       return {ec::malformed,
-              "key " + std::to_string(blocks + 1) + " is no public key for " + algorithm};
+              "key " + std::to_string(blocks + 1) + " is not a public key for " + algorithm};
     ++blocks;
   }
   if (out.empty())
@@ -211,7 +211,7 @@ status read_key_set(std::string_view text, jwt_keys& out) {
   if (auto address = text_in(set, "jwks_uri"); !address.empty())
     return {ec::malformed, "it describes the issuer, whose keys are at " + address};
   if (!set.is_object() || !set["keys"].is_array())
-    return {ec::malformed, R"(it is no key set: that is {"keys": [...]} in JSON, of up to )"
+    return {ec::malformed, R"(it is not a key set: expected {"keys": [...]} in JSON, of up to )"
                              + std::to_string(limits::jwks_bytes) + " bytes"};
   if (set["keys"].size() > limits::jwt_keys)
     return {ec::too_large, "it has more than " + std::to_string(limits::jwt_keys) + " keys"};

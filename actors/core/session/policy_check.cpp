@@ -23,7 +23,7 @@ template <class Table>
 complaint check_named(const Table& table, const std::vector<std::string_view>& names) {
   for (auto name : names)
     if (find_named(table, name) == nullptr) {
-      auto text = in_quotes(is_utf8(name) ? name : "?") + " is none of";
+      auto text = in_quotes(is_utf8(name) ? name : "?") + " must be one of";
       for (auto& row : table)
         text.append(" ").append(row.name);
       return {ec::malformed, text};
@@ -47,14 +47,14 @@ complaint check_role(const wire::typed_role& x) {
 complaint check_tenant_name(std::string_view x) {
   if (is_tenant_name(x))
     return ec::none;
-  return {ec::malformed, "the name of a tenant is 1 to " + std::to_string(limits::tenant_bytes)
+  return {ec::malformed, "the name of a tenant must be 1 to " + std::to_string(limits::tenant_bytes)
                            + " bytes of UTF-8"};
 }
 
 complaint check_rights_name(std::string_view x, std::string_view what) {
   if (x.size() <= limits::rights_name_bytes && normalize_name(x) == x)
     return ec::none;
-  return {ec::malformed, "the name of a " + std::string{what} + " is 1 to "
+  return {ec::malformed, "the name of a " + std::string{what} + " must be 1 to "
                            + std::to_string(limits::rights_name_bytes) + " of a-z 0-9 . _ -"};
 }
 

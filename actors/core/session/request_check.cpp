@@ -45,7 +45,7 @@ complaint out_of_range(std::string_view field, const std::string& right, Number 
 }
 
 complaint check_time(std::string_view field, time_us x) {
-  return x >= 0 ? ec::none : out_of_range(field, "a time from 1970 on", x);
+  return x >= 0 ? ec::none : out_of_range(field, "a time in 1970 or later", x);
 }
 
 complaint check_filled(std::string_view field, std::string_view text) {
@@ -80,7 +80,7 @@ struct thing_check {
 
   complaint operator()(const wire::file& x) const {
     if (!x.key.empty())
-      return {ec::malformed, "the 'key' of a file must stand inside a sealed body"};
+      return {ec::malformed, "the 'key' of a file must be inside a sealed body"};
     if (x.name.size() > limits::file_name_bytes)
       return over(limits::file_name_bytes, "bytes in the name of a file");
     if (x.type.size() > limits::file_type_bytes)
@@ -114,9 +114,9 @@ struct thing_check {
 
 complaint check_extra(const wire::content_extra& x) {
   if (x.nested)
-    return {ec::malformed, "a composed content holds another one"};
+    return {ec::malformed, "composed content cannot be nested"};
   if (x.interrupted)
-    return {ec::malformed, "only the node marks a text as interrupted"};
+    return {ec::malformed, "only the node can mark a text as interrupted"};
   if (x.mention_spans.size() > limits::mention_spans_per_message)
     return over(limits::mention_spans_per_message, "spans of mentions in a message");
   if (wire::mentioned_in(x).size() > limits::mentions_per_message)
@@ -126,7 +126,7 @@ complaint check_extra(const wire::content_extra& x) {
   if (auto code = check_names(x.mentions); code != ec::none)
     return code;
   if (!x.data.empty() && std::holds_alternative<wire::sealed>(x.thing))
-    return {ec::malformed, "the 'data' of a sealed message must stand inside its body"};
+    return {ec::malformed, "the 'data' of a sealed message must be inside its body"};
   if (auto wrong = check_data(x.data, limits::data_bytes); wrong != ec::none)
     return wrong;
   for (auto& file : x.attachments)
@@ -163,9 +163,10 @@ complaint check_piece(const wire::grow& x) {
   if (x.offset + x.content.body.size() > limits::text_bytes)
     return over(limits::text_bytes, "bytes in a message");
   if (!is_utf8(x.content.body))
-    return {ec::bad_text, "a piece has whole characters of UTF-8"};
+    return {ec::bad_text, "a piece must consist of complete UTF-8 characters"};
   if (x.content.has_mention_spans())
-    return {ec::malformed, "'mention_spans' come with the end of a growing message"};
+    return {ec::malformed,
+            "'mention_spans' can be sent only when a streaming (growing) message is finished"};
   return x.content.extra ? first_of({check_extra(*x.content.extra), check_additions(x.content)})
                          : ec::none;
 }
@@ -183,7 +184,7 @@ complaint check_revision(const wire::revision& x) {
 complaint check_app_id(std::string_view x) {
   if (is_app_id(x))
     return ec::none;
-  return {ec::bad_name, "an app's id or key has 1 to " + std::to_string(limits::app_id_bytes)
+  return {ec::bad_name, "an app's id or key must have 1 to " + std::to_string(limits::app_id_bytes)
                           + " bytes of UTF-8"};
 }
 
@@ -230,9 +231,9 @@ struct body_check {
       return ec::none;
     if (x.jwt.empty())
       return ec::wrong_credentials;
-    return {
-      ec::wrong_credentials,
-      "the name must be 1 to 64 of a-z 0-9 . _ - or be left out; other subjects (sub) need --jwt-ids"};
+    return {ec::wrong_credentials,
+            "the name must be 1 to 64 characters of a-z 0-9 . _ - or be left out; other subjects "
+            "(sub) need --jwt-ids"};
   }
 
   complaint operator()(const wire::quiet_login& x) const {
@@ -280,7 +281,7 @@ struct body_check {
     if (!is_utf8(x.shown.display_name) || !is_utf8(x.shown.avatar))
       return ec::bad_text;
     if (!x.shown.display_name.empty() && !is_readable(x.shown.display_name))
-      return {ec::bad_text, "a display name is not blank, and has no direction marks"};
+      return {ec::bad_text, "a display name must not be blank or contain text direction marks"};
     return ec::none;
   }
 
@@ -386,7 +387,7 @@ struct body_check {
     if (x.step > wire::grow_step::interrupt)
       return ec::malformed;
     if (!x.content.is_text() || x.content.has_attachments() || x.content.as_poll() != nullptr)
-      return {ec::malformed, "only a text can grow"};
+      return {ec::malformed, "only text messages can be streamed (grow)"};
     if (x.content.extra && x.content.extra->mention_all)
       return {ec::malformed, "a growing message cannot have 'mention_all'"};
     return x.step == wire::grow_step::end ? check_content(x.content) : check_piece(x);
@@ -486,7 +487,8 @@ struct body_check {
 
   complaint operator()(const wire::change_members& x) const {
     if (x.role > wire::room_role::admin)
-      return {ec::malformed, "'role' must be member or admin: a room is offered to its next owner"};
+      return {ec::malformed,
+              "'role' must be member or admin; to change the owner, transfer the room"};
     return first_of({check_time("until", x.until), check_names(x.members),
                      check_patch(x.data, limits::member_data_bytes),
                      check_rights_name_if_any(x.app_role, "role")});

@@ -20,7 +20,7 @@ complaint check_media(const wire::file& x) {
   if (small.type.size() > limits::file_type_bytes)
     return over(limits::file_type_bytes, "bytes in the type of a thumbnail");
   if (!small.key.empty())
-    return {ec::malformed, "the 'key' of a thumbnail must stand inside a sealed body"};
+    return {ec::malformed, "the 'key' of a thumbnail must be inside a sealed body"};
   if (small.hash.size() != limits::file_hash_bytes)
     return {ec::malformed, "the 'sha256' of a thumbnail must have 64 hexadecimal digits"};
   return is_utf8(small.type) ? ec::none : ec::bad_text;
@@ -33,7 +33,8 @@ complaint check_attachments(const wire::content& x) {
     return over(limits::attachments_per_message, "attachments in a message");
   if (!x.is_text())
     return {ec::malformed,
-            "'attachments' stand beside a text or alone; if sealed, inside the body"};
+            "'attachments' must be sent with a text or alone; in a sealed message they must be "
+            "inside the body"};
   return ec::none;
 }
 
@@ -42,8 +43,8 @@ complaint check_disappearing(uint32_t seconds) {
   constexpr std::chrono::seconds most = limits::disappearing_max;
   if (seconds == 0 || (seconds >= least.count() && seconds <= most.count()))
     return ec::none;
-  return {ec::malformed, "messages disappear after " + std::to_string(least.count()) + " to "
-                           + std::to_string(most.count()) + " seconds, not after "
+  return {ec::malformed, "disappearing messages must expire after " + std::to_string(least.count())
+                           + " to " + std::to_string(most.count()) + " seconds, not after "
                            + std::to_string(seconds)};
 }
 

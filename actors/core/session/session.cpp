@@ -219,7 +219,7 @@ complaint session::check_reserved(const wire::client_body& x) const {
   auto profile = std::get_if<wire::set_profile>(&x);
   if (profile != nullptr && reserved.sounds_official(profile->shown.display_name)
       && !who_->is_service() && !reserved.has(who_->name))
-    return {ec::bad_text, "this display name sounds official"};
+    return {ec::bad_text, "this display name resembles a reserved name; choose another"};
   return ec::none;
 }
 
@@ -284,7 +284,8 @@ void session::route(request&& x) {
   auto shard = std::visit([](auto id) { return shard_of(id); }, to);
   if (auto step = std::get_if<wire::grow>(&x.body))
     if (!unfinished_.note(who_, std::get<conversation_id>(to), *step, heard_at_))
-      return refuse(x.number, ec::too_fast, "too many messages grow on this connection");
+      return refuse(x.number, ec::too_fast,
+                    "too many streaming (growing) messages on this connection");
   auto spans_rooms = is_wide(x.body);
   if (spans_rooms)
     if (auto wrong = check_wide(x.body); wrong != ec::none)

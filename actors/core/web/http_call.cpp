@@ -63,7 +63,8 @@ std::string http_call::unsupported_body() const {
     return {};
   auto encoding = asked_.field("content-encoding").value_or("");
   if (!encoding.empty() && !equal_words(encoding, "identity"))
-    return "the body must be sent as it is, not with Content-Encoding: " + std::string{encoding};
+    return "the body must be sent uncompressed, not with Content-Encoding: "
+           + std::string{encoding};
   auto type = media_type(asked_.field("content-type").value_or(""));
   auto is_plain = type.empty() || type == "text/plain" || type == "application/octet-stream";
   if (way().body_is_text && !is_plain)
@@ -88,7 +89,7 @@ void http_call::read_arguments() {
   auto ordinary = parse_ordinary_json(asked_.body.empty() ? std::string_view{"{}"} : asked_.body);
   auto body = ordinary != nullptr ? ordinary->tree() : wire::parse_json(asked_.body);
   if (!body.is_object())
-    wire::refuse_value("body", "an object in JSON", body);
+    wire::refuse_value("body", "a JSON object", body);
   for (auto& [name, value] : body.items())
     if (!value.is_null())
       arguments_[name] = std::move(value);
@@ -126,7 +127,8 @@ void http_call::name_request(std::string_view secret) {
 void http_call::log_in(std::function<void()> then) {
   auto who = credentials_of(asked_);
   if (!who)
-    return refuse(ec::login_first, "say who you are: Authorization: Bearer NAME~TOKEN");
+    return refuse(ec::login_first,
+                  "authentication is required: send Authorization: Bearer NAME~TOKEN");
   user_ = *normalize_name(who->name);
   wire::quiet_login login{{who->name, {}, who->token, {}}};
   auto named = asked_.field("parley-tenant");
@@ -152,7 +154,8 @@ void http_call::resolve_names(const std::function<void()>& then) {
   auto most =
     limits::app_names_per_request + (way().member == "set_roster" ? limits::roster_members : 0);
   if (names_.size() > most)
-    return refuse(ec::too_large, "a request has at most " + std::to_string(most) + " ids and keys");
+    return refuse(ec::too_large,
+                  "a request can have at most " + std::to_string(most) + " ids and keys");
   auto text = names_.next_unknown();
   if (!text) {
     if (names_.size() != 0)
@@ -204,7 +207,7 @@ void http_call::handle() {
   } catch (const wire::bad_json& wrong) {
     refuse(ec::malformed, wrong.what());
   } catch (const nlohmann::json::exception&) {
-    refuse(ec::malformed, "a field is of another type than it should be");
+    refuse(ec::malformed, "a field has the wrong type");
   }
 }
 
@@ -354,7 +357,7 @@ void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::
   auto code = why.code == ec::not_member ? ec::unknown_conversation : why.code;
   std::string_view text = code == why.code ? why.text : text_of(code);
   if (code == ec::retry && way().takes_idempotency_key())
-    text = "outcome unknown: repeat with the same Idempotency-Key";
+    text = "outcome unknown: retry with the same Idempotency-Key";
   nlohmann::ordered_json body{{"type", "urn:parley:error:" + std::string{name_of(code)}},
                               {"title", names_.as_written(text)},
                               {"status", status},

@@ -36,17 +36,17 @@ std::string ambiguity_of(const http::request<http::empty_body>& x) {
   if (x.version() != 10 && x.version() != 11)
     return "this is neither HTTP/1.1 nor HTTP/1.0";
   if (x.count(http::field::host) != 1 && (x.version() == 11 || x.count(http::field::host) != 0))
-    return "a request has exactly one Host";
+    return "a request must have exactly one Host header";
   auto lengths = x.count(http::field::content_length);
   auto encodings = x.count(http::field::transfer_encoding);
   if (lengths > 1)
-    return "a request has at most one Content-Length";
+    return "a request must have at most one Content-Length header";
   if (encodings == 0)
     return {};
   auto encoding = x[http::field::transfer_encoding];
   if (encodings > 1 || lengths != 0 || x.version() != 11
       || !equal_words({encoding.data(), encoding.size()}, "chunked"))
-    return "Transfer-Encoding is 'chunked', alone, and without Content-Length";
+    return "Transfer-Encoding must be exactly 'chunked', without Content-Length";
   return {};
 }
 
@@ -103,7 +103,7 @@ std::optional<http_request> http_reader::next(size_t max_body_bytes) {
   auto body = next_part(max_body_bytes);
   max_body_bytes_ = body ? limits::web_body_bytes : max_body_bytes;
   if (body ? !body->last : left_ > max_body_bytes - joined_.size())
-    refuse(413, "a body has up to " + std::to_string(max_body_bytes) + " bytes");
+    refuse(413, "the request body must be at most " + std::to_string(max_body_bytes) + " bytes");
   if (!body || refusal_.status != 0)
     return std::nullopt;
   request_->body = std::move(body->bytes);
@@ -124,8 +124,8 @@ bool http_reader::read_header() {
   blank_bytes_ += blank;
   auto end = arrived_.find(header_end);
   if (blank_bytes_ + std::min(end, arrived_.size()) > limits::http_request_bytes)
-    return refuse(431,
-                  "a header has up to " + std::to_string(limits::http_request_bytes) + " bytes"),
+    return refuse(431, "the request headers must be at most "
+                         + std::to_string(limits::http_request_bytes) + " bytes"),
            false;
   if (end == std::string::npos)
     return false;
@@ -138,7 +138,7 @@ bool http_reader::read_header() {
   if (!odd)
     parser.put(boost::asio::buffer(arrived_.data(), end), code);
   if (odd || code || !parser.is_header_done())
-    return refuse(400, odd ? "a line of the header is folded, or ends with half of CRLF"
+    return refuse(400, odd ? "header lines must end with CRLF and must not be folded"
                            : "this is not HTTP: " + code.message()),
            false;
   auto& read = parser.get();
@@ -183,13 +183,14 @@ bool http_reader::read_chunk_line(std::string_view& rest) {
     return false;
   if (next_line_ != chunk_line::size) {
     if (end != 0)
-      return refuse(400, "a chunk ends with its last byte, and has no trailer"), false;
+      return refuse(400, "a chunk must match its declared size, and trailers are not supported"),
+             false;
     next_line_ = next_line_ == chunk_line::end_of_chunk ? chunk_line::size : chunk_line::none;
   } else {
     auto text = rest.substr(0, std::min(end, longest));
     auto [last, wrong] = std::from_chars(text.begin(), text.end(), left_, 16);
     if (end == std::string_view::npos || wrong != std::errc{} || last != text.end())
-      return refuse(400, "a chunk begins with its size"), false;
+      return refuse(400, "a chunk must begin with its size"), false;
     next_line_ = left_ == 0 ? chunk_line::end_of_body : chunk_line::end_of_chunk;
   }
   rest.remove_prefix(end + line_end.size());

@@ -147,11 +147,11 @@ bool http_service::show_methods(const http_request& x, const destination& to,
          "Range"},
         {"Access-Control-Max-Age", "86400"}}},
       out);
-  auto result = methods.empty()
-                  ? http_answer::problem(404, "unsupported",
-                                         to.mistake.empty() ? "there is nothing here" : to.mistake)
-                  : http_answer::problem(405, "unsupported",
-                                         "this path takes " + methods + ", not " + x.method);
+  auto result =
+    methods.empty()
+      ? http_answer::problem(404, "unsupported", to.mistake.empty() ? "no such path" : to.mistake)
+      : http_answer::problem(405, "unsupported",
+                             "this path takes " + methods + ", not " + x.method);
   if (!methods.empty())
     result.fields.emplace_back("Allow", methods);
   return answer(std::move(result), out);

@@ -53,7 +53,7 @@ std::string text_of(const wire::server_frame& x, const wire::json_style& style) 
 /// Throws wire::bad_json.
 uint64_t id_of(const json_token& request) {
   if (!request.is<json_token::object>())
-    throw wire::bad_json{R"(say an object in JSON, as in {"id": 1, "login": {..}})"};
+    throw wire::bad_json{R"(a request must be a JSON object, as in {"id": 1, "login": {..}})"};
   wire::json_asker nobody;
   wire::json_context context{nobody};
   return wire::fields{request, context}.get<uint64_t>("id");
@@ -67,7 +67,8 @@ const json_token& member_of(const json_token& request) {
     if (x.name != "id" && !x.is<std::nullptr_t>() && ++count == 1)
       found = &x;
   if (count != 1)
-    throw wire::bad_json{R"(an object has an id and one request, as in {"id": 1, "ping": {}})"};
+    throw wire::bad_json{
+      R"(an object must have an id and one request, as in {"id": 1, "ping": {}})"};
   return *found;
 }
 
@@ -112,7 +113,7 @@ void json_stream::hear_all(const json_token& said, std::vector<char>& frames) {
   size_t count = 0;
   for (auto at = said.begin(); at != said.end(); ++at)
     if (++count > most_requests)
-      throw wire::bad_json{"a message has up to 1,024 requests"};
+      throw wire::bad_json{"a message can have at most 1,024 requests"};
   for (auto& x : said)
     hear_or_hold(x, frames);
 }

@@ -64,7 +64,8 @@ nlohmann::json read_query(std::string_view query) {
       wire::refuse_value("query", "percent-encoded, with %25 for %", part);
     if (result.contains(*name))
       throw wire::bad_json{"'" + *name
-                           + "' is twice in the query: a list is one value with commas"};
+                           + "' appears twice in the query; send a list as one comma-separated "
+                             "value"};
     if (*name == "names" && written.find_first_of(",:") != std::string_view::npos)
       result[*name] = names_between_commas(written);
     else

@@ -36,7 +36,7 @@ bool is_key(std::string_view x) {
 std::optional<http_answer> refuse_stream(const http_request& x) {
   constexpr auto refuse = &http_answer::problem;
   if (x.method != "GET" || !x.lists("connection", "upgrade") || !x.lists("upgrade", "websocket")) {
-    auto result = refuse(426, "malformed", "this is a WebSocket: ask for an upgrade");
+    auto result = refuse(426, "malformed", "this path requires a WebSocket upgrade");
     result.fields.emplace_back("Upgrade", "websocket");
     result.fields.emplace_back("Connection", "Upgrade");
     return result;
@@ -47,12 +47,12 @@ std::optional<http_answer> refuse_stream(const http_request& x) {
     return result;
   }
   if (!is_key(x.field("sec-websocket-key").value_or("")))
-    return refuse(400, "malformed", "Sec-WebSocket-Key is 16 bytes in base64");
+    return refuse(400, "malformed", "Sec-WebSocket-Key must be 16 bytes in base64");
   auto known = std::any_of(subprotocols.begin(), subprotocols.end(), [&x](const auto& y) {
     return x.lists("sec-websocket-protocol", y.first);
   });
   if (x.field("sec-websocket-protocol") && !known)
-    return refuse(400, "unsupported", "the subprotocols here are parley.capnp.1 and parley.json.1");
+    return refuse(400, "unsupported", "the subprotocol must be parley.capnp.1 or parley.json.1");
   return std::nullopt;
 }
 
@@ -181,7 +181,7 @@ bool web_connection::hear_messages(std::vector<char>& frames, std::vector<char>&
 /// Returns false, for the connection ends.
 bool web_connection::refuse_length(std::vector<char>& out) {
   auto most = std::to_string(json_->longest_text());
-  stream_->close(code_too_big, "a message has up to " + most + " bytes", out);
+  stream_->close(code_too_big, "a message must be at most " + most + " bytes", out);
   return false;
 }
 
@@ -201,7 +201,7 @@ bool web_connection::hear_text(std::string_view said, std::vector<char>& frames,
     said.remove_prefix(end + 1);
     auto text = std::exchange(text_, {});
     if (!is_utf8(text)) {
-      stream_->close(code_no_text, "this is not UTF-8", out);
+      stream_->close(code_no_text, "a text message must be valid UTF-8", out);
       return false;
     }
     if (!json_->hear(text, frames)) {

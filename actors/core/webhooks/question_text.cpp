@@ -72,8 +72,8 @@ hook_answer read_verdict(const http_result& x) {
   if (said["allow"].get<bool>()) {
     auto text = replacement.is_string() ? replacement.get<std::string>() : "";
     if (!replacement.is_string() || text.size() > limits::text_bytes)
-      return {verdict::none,
-              "'replace' is no text of up to " + std::to_string(limits::text_bytes) + " bytes"};
+      return {verdict::none, "'replace' must be a string of at most "
+                               + std::to_string(limits::text_bytes) + " bytes"};
     return {text.empty() ? verdict::refused : verdict::replaced, std::move(text)};
   }
   auto text = said["text"].is_string() ? said["text"].get<std::string>() : "";

@@ -33,13 +33,13 @@ std::string check_filters(webhook& x) {
     if (auto name = normalize_name(user))
       user = *std::move(name);
     else
-      return "a user is no name";
+      return "each user must be a valid user name";
   for (auto& tag : x.tags)
     if (tag.empty() || tag.size() > limits::tag_bytes || !is_utf8(tag))
       return "a tag is empty or too long";
   for (auto& word : x.with)
     if (word != wire::with_people && word != with_room)
-      return "'with' may have people and room";
+      return "'with' can contain only people and room";
   auto is_kind = [](auto& y) { return !y.empty() && y.size() <= limits::kind_bytes && is_utf8(y); };
   return std::ranges::all_of(x.kinds, is_kind) ? "" : "a kind is empty or too long";
 }
@@ -59,22 +59,23 @@ std::string check_change(change_webhook& x) {
   if (x.what > change_webhook::verb::replay)
     return "there is no such change";
   if (adds && values.pull && (sets(change_webhook::url) || values.before_send))
-    return "a feed has no URL, and is no before-send hook";
+    return "a feed cannot have a URL or be a before-send hook";
   if (adds && !values.pull && !sets(change_webhook::url))
-    return "a webhook needs a URL, or is a feed that workers pull";
+    return "a webhook needs a URL, unless it is a feed that workers pull";
   if (adds && values.before_send && !sets(change_webhook::fails_open))
-    return "say whether a before-send hook fails open or closed";
+    return "specify whether a before-send hook fails open or closed";
   if (sets(change_webhook::timeout)
       && (values.timeout_ms == 0 || values.timeout_ms > limits::before_send_within_max.count()))
-    return "a time-out is 1 to " + std::to_string(limits::before_send_within_max.count()) + " ms";
+    return "the timeout must be 1 to " + std::to_string(limits::before_send_within_max.count())
+           + " ms";
   if (!values.own_key.empty() && !is_key(values.own_key))
-    return "an own key is named SERVICE/KEY";
+    return "the webhook's own key must have the form SERVICE/KEY";
   if (sets(change_webhook::name) && normalize_name(values.name) != values.name)
-    return "a name is 1 to " + std::to_string(limits::name_bytes) + " of a-z 0-9 . _ -";
+    return "a name must be 1 to " + std::to_string(limits::name_bytes) + " of a-z 0-9 . _ -";
   if (sets(change_webhook::secret)
       && (values.secret.size() < limits::webhook_secret_bytes_min
           || values.secret.size() > limits::webhook_secret_bytes_max))
-    return "a secret has " + std::to_string(limits::webhook_secret_bytes_min) + " to "
+    return "a secret must have " + std::to_string(limits::webhook_secret_bytes_min) + " to "
            + std::to_string(limits::webhook_secret_bytes_max) + " bytes";
   auto wrong = check_sizes(values);
   return wrong.empty() ? check_filters(values) : wrong;

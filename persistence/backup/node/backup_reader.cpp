@@ -42,8 +42,8 @@ void empty(const fs::path& dir) {
 
 status no_such(const fs::path& dir, uint64_t number) {
   return {ec::forbidden, number == 0 ? "there is no backup in " + dir.string()
-                                     : "there is no whole backup " + std::to_string(number) + " in "
-                                         + dir.string()};
+                                     : "there is no complete backup " + std::to_string(number)
+                                         + " in " + dir.string()};
 }
 
 } // namespace
@@ -92,7 +92,7 @@ status backup_reader::read_list() const {
     continue;
   if (!result.ok())
     return result;
-  return list.sum() == record_.sums ? status{} : damaged("SHA256SUMS is not what was written");
+  return list.sum() == record_.sums ? status{} : damaged("SHA256SUMS does not match its checksum");
 }
 
 status backup_reader::for_each(const std::function<status(const summed_file&)>& visit) const {
@@ -101,7 +101,7 @@ status backup_reader::for_each(const std::function<status(const summed_file&)>& 
   sums_reader list{path_};
   while (auto x = list.next()) {
     if (!stays_inside(x->name))
-      return damaged(x->name + " is no name for a file of it");
+      return damaged(x->name + " is not a valid path inside a backup");
     if (auto done = visit(*x); !done.ok())
       return done;
   }
@@ -125,7 +125,7 @@ status backup_reader::copy(const summed_file& x, const fs::path& to, uint64_t& d
     seen(done, record_.bytes);
   }
   if (result.ok() && work.sum() != x.sum)
-    return damaged(x.name + " is not what was written");
+    return damaged(x.name + " does not match its checksum");
   return result;
 }
 
@@ -162,10 +162,10 @@ status backup_reader::verify(const bytes_seen& seen) const {
 status backup_reader::restore(const fs::path& to, bool as_alone, const bytes_seen& seen,
                               restore_as choice) const {
   if (record_.clustered && !as_alone)
-    return {ec::forbidden, "backup " + path_.string() + " is of node "
+    return {ec::forbidden, "backup " + path_.string() + " is from node "
                              + std::to_string(record_.node.value)
-                             + " of a cluster, which must not have it back; --alone makes a node on"
-                               " its own of it (docs/operate/backups.md)"};
+                             + " of a cluster and cannot be restored into that cluster; --alone "
+                               "restores it as a standalone node (docs/operate/backups.md)"};
   std::error_code error;
   if (fs::exists(to, error) && !fs::is_directory(to, error))
     return {ec::forbidden, to.string() + " is a file"};

@@ -225,7 +225,7 @@ status backup_writer::begin() {
     return listed;
   for (auto& x : known)
     if (!x.whole && !remove_tree(half_made_path(order_.directory, x.number)))
-      return {ec::storage_failed, "cannot remove the half-made backup "
+      return {ec::storage_failed, "cannot remove the incomplete backup "
                                     + half_made_path(order_.directory, x.number).string()};
   auto last = std::find_if(known.rbegin(), known.rend(), [](auto& x) {
     return x.whole && x.record && x.record->format == backup_record::known_format;
@@ -265,12 +265,12 @@ status backup_writer::open_directory() {
     for (auto& name : names_in(dir))
       if (name != "LOCK" && name != "lost+found")
         return {ec::forbidden,
-                dir.string() + " holds something else (" + name + "); give an empty directory"};
+                dir.string() + " contains unrelated files (" + name + "); give an empty directory"};
   lock_ = open_file{dir / "LOCK", O_RDWR | O_CREAT};
   if (!lock_)
     return {ec::storage_failed, dir.string() + " cannot be written: " + lock_.failure("make").text};
   return lock_.lock() ? status{}
-                      : status{ec::forbidden, "another backup is made in " + dir.string()};
+                      : status{ec::forbidden, "another backup is being created in " + dir.string()};
 }
 
 status backup_writer::read_identity() {
@@ -429,7 +429,7 @@ status backup_writer::copy_some() {
   if (!ended)
     return {};
   if (auto check = std::exchange(check_, nullptr); check && check->finish() != copied_.checksum)
-    return damaged_directory(from_.data_dir, copied_.name + " is not what was written");
+    return damaged_directory(from_.data_dir, copied_.name + " does not match its checksum");
   if (copied_.of_user && !from_.files->is_whole(half_made_ / copied_.name)) {
     leave_out_damaged();
     return {};

@@ -111,7 +111,7 @@ class Additions(Transfers):
             ("two ballots", {"ballots": [ballot("bob", 1)]}),
             ("positions", {"ballots": [ballot("ada", 3)]}),
             ("twice", {"reactions": liked}),
-            ("goes with", {}),
+            ("requires", {}),
             *(("earlier message", {"reactions": liked, "continues": x}) for x in (3, 9))]
         for words, fields in wrong:
             messages = [{**entry, "text": "", "continues": 2, **fields}]
@@ -148,7 +148,7 @@ class Additions(Transfers):
     def test_wrong_scheduled_lines_are_named_before_anything_is_imported(self) -> None:
         hers = scheduled("id:ada", "a")
         for words, lines in [("come last", [hers, member("id:ada")]),
-                             ("stand together", [hers, scheduled("id:bob", "b"), hers]),
+                             ("must be consecutive", [hers, scheduled("id:bob", "b"), hers]),
                              ("at most 25", [hers] * 26),
                              ("bytes of scheduled", [{**hers, "text": "x" * 16000}] * 9),
                              ("a year ahead", [{**hers, "time": at(3e9)}]),

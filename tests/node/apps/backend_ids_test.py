@@ -61,7 +61,7 @@ class Ids(App):
 
     def test_an_api_key_is_told_that_cases_are_not_for_it(self) -> None:
         key = add_key(self.node, "users")
-        for path, words in (("reports", "only good for webhooks"), ("webhooks", "lacks the scope")):
+        for path, words in (("reports", "only manage webhooks"), ("webhooks", "lacks the scope")):
             self.assertIn(words, self.node.operate("GET", path, key=key).json["title"])
 
     def test_an_id_with_a_comma_is_one_name(self) -> None:

@@ -161,14 +161,14 @@ class OwnNode(Transfers):
               (message(11, ADA, file={"path": "lost.png"}), "cannot read the file .*lost.png"),
               (message(12, ADA, file={"path": "../x"}), "within the folder"),
               (message(13, ADA, file=self.file_of(b"x") | {"sha256": "00"}), "not the hash"),
-              (message(14, ADA, "x", txet="y"), "'txet' is not known"),
+              (message(14, ADA, "x", txet="y"), "'txet' is not a known field"),
               (message(15, ADA, "x", reactions=many), "at most 8 reactions of one user, not 9"),
               (message(16, ADA, "x", time="03/01/2024"), "'time' must be a time"),
               (message(17, ADA, "x", time="2999-01-01"), "in the future"))
         check((user(ADA), ""), (user(BOB), ""), (user(EVE), ""),
               (room("a", shared_from="m9"), "'shared_from' must be the id of a message"),
               (message(1, ADA, "x"), ""), (message(2, ADA, "x"), ""),
-              (member(ADA, stays=[{"first": "m2"}, {"first": "m1"}]), "in order and apart"),
+              (member(ADA, stays=[{"first": "m2"}, {"first": "m1"}]), "must not overlap"),
               (member(EVE, data={"x": "y" * 600}), "at most 512 bytes, not 608"), (member(BOB), ""),
               (member(BOB), "already"), ({"type": "ban", "user": BOB}, "is banned"),
               (message(3, ADA, "x"), "come before the members"),
@@ -272,7 +272,7 @@ class SharedNode(Transfers):
     def test_a_conversation_in_use_is_a_conflict_before_anything_is_written(self) -> None:
         self.does(self.key, "PUT rooms/key:used", {"title": "used"})
         said = self.imports([room("unused"), room("used")], status=1).stderr
-        self.assertRegex(said, "line 2: conflict: the conversation is in use")
+        self.assertRegex(said, "line 2: conflict: cannot import into a conversation")
         self.refused("unknown_conversation", self.key, "GET rooms/key:unused")
 
     def test_a_missing_scope_is_named(self) -> None:

@@ -45,7 +45,7 @@ class Spans(App):
                              .get("mention_spans"), spans)
         stream = self.stream(self.ada.token)
         grow = {"to": self.room, "counter": "1", "text": TEXT, "mention_spans": [self.span]}
-        self.assertIn("with the end", stream.ask("grow", step="piece", **grow)["error"]["text"])
+        self.assertIn("is finished", stream.ask("grow", step="piece", **grow)["error"]["text"])
         self.assertIn("sent", stream.ask("grow", step="end", **grow))
         self.assertEqual(self.last()["mention_spans"], [self.span])
 
@@ -74,14 +74,14 @@ class Spans(App):
                                     ([span | {"offset": 2**32 - 1}], TEXT, "end within the text"),
                                     ([span | {"length": 1}], TEXT, "2 to 129 bytes"),
                                     ([span | {"length": 130}], TEXT * 9, "2 to 129 bytes"),
-                                    ([span | {"length": 2}], "né @é", "whole character"),
+                                    ([span | {"length": 2}], "né @é", "character boundary"),
                                     ([span | {"user": "Sam"}], TEXT, "lower case"),
-                                    ([span, span], TEXT, "behind the span before")):
+                                    ([span, span], TEXT, "after the span before")):
             self.assertIn(reason, self.refused("malformed", self.ada.token, self.route,
                                                {"text": text, "mention_spans": spans}))
         for body in ({"kind": "k", "body": "00"}, {"sealed": {"epoch": 1, "body": "AAAA"}}):
-            self.assertIn("beside a text", self.refused("malformed", self.ada.token, self.route,
-                                                        body | {"mention_spans": [span]}))
+            self.assertIn("require a text", self.refused("malformed", self.ada.token, self.route,
+                                                         body | {"mention_spans": [span]}))
         for count, users in ((65, 1), (33, 33)):
             spans = [{"user": f"u{i % users}", "offset": 2 * i, "length": 2} for i in range(count)]
             self.refused("too_large", self.ada.token, self.route,

@@ -357,10 +357,10 @@ class SingleCases(Moves):
         cases: list[tuple[list[Line], str]] = [
             ([room("a", orphaned=True)], "is managed"),
             ([room("a", slow=10**9)], "'slow' may have at most"),
-            ([room("a"), message(1, "ada", "x", deleted=True)], "'text' is not known"),
+            ([room("a"), message(1, "ada", "x", deleted=True)], "'text' is not a known field"),
             ([room("a"), {"type": "message", "time": at(1), "text": "x"}], "'sender'"),
             ([room("a"), message(1, "ada", "a b", mention_spans=[span])], "must begin at an @"),
-            ([room("a"), member("ada", unlisted=True)], "'unlisted' is not known"),
+            ([room("a"), member("ada", unlisted=True)], "'unlisted' is not a known field"),
             ([direct("ada", "ada"), member("ada", stays=[{"last": False}])], "'last'")]
         for lines, cause in cases:
             self.assertIn(cause, self.imports([user("ada"), *lines], status=1).stderr)

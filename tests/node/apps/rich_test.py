@@ -207,7 +207,7 @@ class Moving(Transfers):
                              message(2, "id:ada", "reply", thread="m1"),
                              message(3, "id:ada", "nested", thread="m2"), member("id:ada")],
                             status=1)
-        self.assertRegex(said.stderr, "5.*no reply itself")
+        self.assertRegex(said.stderr, "5.*not a reply itself")
 
 
 if __name__ == "__main__":

@@ -44,7 +44,7 @@ class OneNode(App, Lists):
     def test_a_refused_key_names_the_cause(self) -> None:
         service = unique("office")
         self.bound_key(self.north, "send", service=service)
-        other = "all keys of a service have the tenant of its first key"
+        other = "all keys of a service must have the tenant of its first key"
         for name, tenant, scope, status, cause in (
                 (service, self.south, "send", 409, other),
                 (service, None, "send", 409, other),

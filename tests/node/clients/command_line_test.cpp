@@ -430,7 +430,7 @@ BOOST_AUTO_TEST_CASE(what_goes_wrong_is_said_in_one_line_and_in_the_status) {
   };
   fails(parley("ada", {"send", "--to", "nobody", "hi"}), 1, "no such user");
   fails(parley("ada", {"send", "hi"}), 2, "--to NAME or --room ID");
-  fails(parley("no name", {"conversations"}), 2, "a name is");
+  fails(parley("no name", {"conversations"}), 2, "a name must be");
   fails(parley("eve", {"conversations"}), 1, "wrong name, password or token");
   fails(parley("ada", {"listen", "--count", "1", "--seconds", "0.2"}), 1, "only 0 messages");
   node.kill();

@@ -373,13 +373,13 @@ BOOST_AUTO_TEST_CASE(an_owner_runs_a_room_by_commands) {
   ada.types("/quiet on");
   bob.sees(" ada: * only admins may write now\n");
   bob.types("may I?");
-  bob.sees("! not sent: may not write here now");
+  bob.sees("! not sent: you may not write here at the moment");
   ada.types("/quiet off");
   bob.sees(" ada: * everybody may write again\n");
   ada.types("/mute 5 bob");
   ada.sees(" ada: * muted until "); // In the log, which only admins see.
   bob.types("and now?");
-  bob.sees("! not sent: may not write here now");
+  bob.sees("! not sent: you may not write here at the moment");
   ada.types("/unmute bob");
   ada.sees(" ada: * muted no more: bob\n");
   ada.types("/entrance request");

@@ -37,7 +37,7 @@ BOOST_AUTO_TEST_CASE(a_node_does_not_come_back_but_what_it_had_does_when_all_are
   }
   auto refused = run({PARLEYCTL, "backup", "restore", backups, restored});
   BOOST_TEST(refused.status == 1);
-  BOOST_TEST(refused.err.find("is of node 2 of a cluster, which must not have it back")
+  BOOST_TEST(refused.err.find("is from node 2 of a cluster and cannot be restored")
                != std::string::npos,
              refused.err);
   auto done = run({PARLEYCTL, "backup", "restore", backups, restored, "--alone"});

@@ -142,8 +142,8 @@ BOOST_AUTO_TEST_CASE(a_second_node_that_dies_before_the_third_comes_stops_nobody
   auto x = change(nodes, 1, {"leave", "1"});
   BOOST_TEST(x.err
              == "parleyctl: " + nodes[1].admin_endpoint()
-                  + ": everything is on one node until 3 are there, and 2 are: let others join "
-                    "first\n");
+                  + ": all data stays on one node until 3 nodes have joined, and the cluster has "
+                    "2: let others join first\n");
   must_change(nodes, 1, {"leave", "2"});
   when_settled(nodes[1], {1});
 }
@@ -163,8 +163,8 @@ BOOST_AUTO_TEST_CASE(a_directory_is_for_one_node_of_one_cluster) {
   nodes[1].stop();
   auto joining =
     refused({"--node", "1", "--nodes", here + ",2=127.0.0.1:1", "--join", "--cluster-key", key});
-  auto says = "holds what a node on its own was told; it can begin a cluster that others join "
-              "(--nodes with node 1 only), not be one of several";
+  auto says = "holds the data of a standalone node; it can start a cluster that others "
+              "join (--nodes with node 1 only), but cannot start as one of several nodes";
   BOOST_TEST(count_in(joining, says) == 1u, joining);
   auto one_of_three = refused(
     {"--node", "1", "--nodes", here + ",2=127.0.0.1:1,3=127.0.0.1:2", "--cluster-key", key});

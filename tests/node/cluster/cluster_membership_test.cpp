@@ -168,7 +168,8 @@ BOOST_AUTO_TEST_CASE(the_leader_of_the_map_leaves_under_load_and_nothing_is_lost
   refuses(change(nodes, stayed[0], {"join", number + "=127.0.0.1:1"}),
           name + " was removed; a machine that comes back needs a new number");
   refuses(change(nodes, stayed[0], {"leave", std::to_string(stayed[0])}),
-          "everything is kept on 3 nodes, and no more are there: let another one join first");
+          "all data is replicated on 3 nodes, and the cluster has no spare node: let "
+          "another one join first");
 }
 
 BOOST_AUTO_TEST_CASE(a_dead_node_is_replaced_and_refused_when_it_comes_back) {
@@ -321,7 +322,8 @@ BOOST_AUTO_TEST_CASE(of_as_many_nodes_as_replicas_none_may_leave) {
   auto before = when_settled(nodes[1], {1, 2, 3});
   for (auto node : {"1", "2", "3"})
     refuses(change(nodes, 1, {"leave", node}),
-            "everything is kept on 3 nodes, and no more are there: let another one join first");
+            "all data is replicated on 3 nodes, and the cluster has no spare node: let "
+            "another one join first");
   refuses(change(nodes, 1, {"leave", "4"}), "node 4 is not in the cluster");
   BOOST_TEST(when_settled(nodes[1], {1, 2, 3})["epoch"] == before["epoch"]);
 }

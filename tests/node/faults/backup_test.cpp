@@ -155,7 +155,7 @@ BOOST_AUTO_TEST_CASE(a_long_backup_is_not_cut_off_and_keeps_out_a_second_one) {
                       "--rate", "1"}};
   wait_until("it has copied something", [&] { return slow.err().find('%') != std::string::npos; });
   BOOST_TEST(refused(ctl(node, {"backup", "create", place.path() / "others"}),
-                     "this node makes another backup"));
+                     "another backup is already running"));
   auto began = steady::now();
   ada.text_stored("ada", "nobody waits for it");
   BOOST_TEST((steady::now() - began < 1s));
@@ -188,11 +188,11 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_done_is_said_in_a_line) {
   node_process node;
   auto nowhere = place.path() / "no" / "disk";
   BOOST_TEST(refused(ctl(node, {"backup", "create", nowhere}), "cannot make " + nowhere.string()));
-  BOOST_TEST(refused(ctl(node, {"backup", "create", node.data_dir()}), "holds something else"));
+  BOOST_TEST(refused(ctl(node, {"backup", "create", node.data_dir()}), "contains unrelated files"));
   BOOST_TEST(create(node).status == 0);
   BOOST_TEST(refused(ctl_offline({"backup", "restore", backups, node.data_dir()}), "is not empty"));
   BOOST_TEST(refused(ctl_offline({"backup", "restore", backups, restored, "--number", "7"}),
-                     "there is no whole backup 7 in " + backups.string()));
+                     "there is no complete backup 7 in " + backups.string()));
   BOOST_TEST(refused(ctl_offline({"backup", "verify", backups, "--data-key", key('k')}),
                      "is not encrypted"));
   BOOST_TEST(

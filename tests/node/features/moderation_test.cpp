@@ -212,7 +212,7 @@ BOOST_AUTO_TEST_CASE(what_does_not_exist_is_not_said_to_be_erased) {
   BOOST_TEST(ctl(node, {"erase", "message", "ada,eve", "1", "--yes"}).status == 1);
   BOOST_TEST(ctl(node, {"erase", "user", "ada", "--yes"}).status == 1);
   BOOST_TEST(ctl(node, {"erase", "file", "abc", "--yes"}).status == 2);
-  is_refused(with_key("viewer.key", {"erase", "user", "eve", "--yes"}), "only good for looking");
+  is_refused(with_key("viewer.key", {"erase", "user", "eve", "--yes"}), "read-only");
 }
 
 BOOST_AUTO_TEST_CASE(an_erased_file_goes_without_its_grace_and_is_banned) {
@@ -395,7 +395,7 @@ BOOST_AUTO_TEST_CASE(the_key_of_moderators_opens_cases_and_nothing_else) {
                      {"erase", "user", "eve", "--yes"},
                      {"report", "keep", id, "--for", "1s"},
                      {"report", "delete", id, "--yes"}})
-    is_refused(moderator(what), "only good for reading and deciding cases");
+    is_refused(moderator(what), "can only read and decide moderation cases");
   is_refused(with_key("viewer.key", {"report", "show", id}), "cases need moderator.key");
   is_refused(with_key("viewer.key", {"reports"}), "cases need moderator.key");
   auto before = read_file(node.data_dir() / "moderator.key");

@@ -157,7 +157,7 @@ class WebTest(unittest.IsolatedAsyncioTestCase):
                 heard = await bob.hear("message")
                 self.assertEqual((heard["sender"], heard["text"], heard["seq"]),
                                  ("ada", "hello bob", sent["seq"]))
-                self.assertEqual((await ada.ask("shout"))["text"], "'shout' is no request")
+                self.assertEqual((await ada.ask("shout"))["text"], "'shout' is not a known request")
                 page = await bob.ask("conversations")
                 self.assertEqual((page["total"], page["unread"]), (1, 1))
 

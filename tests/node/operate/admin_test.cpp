@@ -138,7 +138,7 @@ BOOST_AUTO_TEST_CASE(an_admin_address_for_all_the_world_needs_consent_too) {
   BOOST_TEST(x.err.find("--allow-plaintext") != std::string::npos, x.err);
   auto bad = run({PARLEYD, "--admin-listen", "nonsense"});
   BOOST_TEST(bad.status == 2);
-  BOOST_TEST(bad.err.find("--admin-listen wants HOST:PORT") != std::string::npos, bad.err);
+  BOOST_TEST(bad.err.find("--admin-listen must be HOST:PORT") != std::string::npos, bad.err);
 }
 
 // -- commands ---------------------------------------------------------------------------
@@ -208,8 +208,9 @@ BOOST_AUTO_TEST_CASE(cluster_status_tells_who_leads) {
 
 BOOST_AUTO_TEST_CASE(a_node_on_its_own_has_no_cluster_to_change) {
   node_process node;
-  fails(ctl(node, {"cluster", "leave", "1"}), 1, "this node is on its own");
-  fails(ctl(node, {"cluster", "join", "nonsense"}), 2, "nonsense is no NUMBER=HOST:PORT[/ZONE]");
+  fails(ctl(node, {"cluster", "leave", "1"}), 1, "this node is not part of a cluster");
+  fails(ctl(node, {"cluster", "join", "nonsense"}), 2,
+        "nonsense is not a valid NUMBER=HOST:PORT[/ZONE]");
   fails(ctl(node, {"cluster", "move", "65", "1", "2"}), 2, "SHARD");
 }
 
@@ -263,7 +264,7 @@ BOOST_AUTO_TEST_CASE(bad_usage_is_status_2) {
   fails(run({PARLEYCTL}), 2, "--help");
   fails(run({PARLEYCTL, "cluster"}), 2, "--help");
   fails(run({PARLEYCTL, "frobnicate"}), 2, "--help");
-  fails(run({PARLEYCTL, "--node", ":::", "status"}), 2, "no HOST:PORT");
+  fails(run({PARLEYCTL, "--node", ":::", "status"}), 2, "not a valid HOST:PORT");
   fails(run({PARLEYCTL, "--timeout", "0", "status"}), 2, "--timeout");
 }
 
@@ -356,10 +357,10 @@ BOOST_AUTO_TEST_CASE(a_period_that_may_mean_two_things_is_refused_with_both) {
   };
   is_refused({"erase", "user", "eve", "--since", "2M"}, "2m for minutes, or 60d for months");
   is_refused({"erase", "user", "eve", "--since", "30"}, "may mean seconds or days");
-  is_refused({"erase", "user", "eve", "--since", ""}, "is no period");
-  is_refused({"erase", "user", "eve", "--since", "2026-12-01"}, "is no period");
+  is_refused({"erase", "user", "eve", "--since", ""}, "is not a duration");
+  is_refused({"erase", "user", "eve", "--since", "2026-12-01"}, "is not a duration");
   is_refused({"erase", "user", "eve", "--since", "0s"}, "is not between 1s and");
-  is_refused({"backup", "create", "/backups", "--keep", "7d"}, "backups, not a period");
+  is_refused({"backup", "create", "/backups", "--keep", "7d"}, "backups, not a duration");
   is_refused({"backup", "create", "/backups", "--keep", "010"}, "10 or, in octal, 8");
 }
 

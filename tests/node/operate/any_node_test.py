@@ -118,7 +118,7 @@ class ThreeNodes(unittest.TestCase):
         for node in self.nodes:
             self.assertEqual(ctl(node, "inspect", "user", "ada", key=key).returncode, 0)
             for words in ("lock", "ada"), ("--at", "2", "compact"), ("operator", "remove", "vera"):
-                self.assertIn("only good for looking", ctl(node, *words, key=key).stderr)
+                self.assertIn("read-only", ctl(node, *words, key=key).stderr)
             self.assertEqual(node.operate("GET", "cluster", key=bearer).status, 200)
             self.assertEqual(node.order("ada", "lock", key=bearer).status, 403)
         listed = self.nodes[2].ctl("operator", "list")["operators"]

@@ -106,13 +106,13 @@ BOOST_AUTO_TEST_CASE(without_the_right_key_a_node_does_not_start) {
              == dir + " is encrypted under another key than that of --data-key\n");
   fs::permissions(key('k'), fs::perms{0644});
   BOOST_TEST(
-    refusal(node, {"--data-key", place.path() / "k"}).starts_with("parleyd: others than "));
+    refusal(node, {"--data-key", place.path() / "k"}).starts_with("parleyd: users other than "));
   BOOST_TEST(run({PARLEYD, "--old-data-key", key('k')}).status == 2);
   node_process plain;
   plain.kill();
   BOOST_TEST(refusal(plain, {}, {"PARLEY_DATA_KEY_FILE=" + key('k')})
              == "parleyd: data directory " + plain.data_dir().string()
-                  + " is not encrypted; go on without --data-key, or begin with an empty one\n");
+                  + " is not encrypted; omit --data-key, or start with an empty directory\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_node_goes_on_under_a_new_key) {

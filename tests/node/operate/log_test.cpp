@@ -145,7 +145,8 @@ BOOST_AUTO_TEST_CASE(the_level_changes_while_the_node_runs) {
   BOOST_TEST(back["now"] == "error");
   auto refused = ctl(node, {"log", "loud"});
   BOOST_TEST(refused.status == 1);
-  BOOST_TEST(refused.err.ends_with("levels are debug, info, warn, error and off\n"), refused.err);
+  BOOST_TEST(refused.err.ends_with("the log level must be debug, info, warn, error or off\n"),
+             refused.err);
   wait_until("the audit log has it", [&] {
     return read_file(node.data_dir() / "audit.log")
              .find("event=admin-log from=127.0.0.1 about=\"level error\" outcome=done")

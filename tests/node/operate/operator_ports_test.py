@@ -103,7 +103,7 @@ class Sessions(unittest.TestCase):
                 ("GET", "shards/64", None, "range"),
                 ("GET", "conversations/ada", None, "NAME,NAME"),
                 ("POST", "operators", {"name": "ada", "role": "root"}, "viewer, moderator"),
-                ("POST", "backups", {"target": "relative"}, "named from the root"),
+                ("POST", "backups", {"target": "relative"}, "absolute path"),
                 ("PUT", "backups/schedule", {"target": "/x"}, "every_seconds")):
             said = self.node.operate(method, path, body)
             self.assertEqual(said.status, 400, path)

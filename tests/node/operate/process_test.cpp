@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(data_that_another_node_uses_is_refused_until_that_is_gone) 
 BOOST_AUTO_TEST_CASE(a_directory_with_something_else_is_refused_and_left_alone) {
   temp_dir place;
   std::ofstream{place.path() / "thesis.tex"} << "years of work";
-  refuses({"--listen", at_free_port(), "--data-dir", place.path()}, 1, "holds something else");
+  refuses({"--listen", at_free_port(), "--data-dir", place.path()}, 1, "contains unrelated files");
   size_t entries = 0;
   for (auto& x : std::filesystem::directory_iterator{place.path()})
     entries += x.exists();

@@ -82,7 +82,7 @@ class Clusters(Case):
                         1), stdout=subprocess.PIPE))
         wait_for(lambda: nodes[0].operate("GET", "backups/job").json["read"])
         self.assert_fails(ctl(nodes[1], "backup", "create", "--cluster", self.target),
-                          "node 1: it makes or verifies a cluster backup now")
+                          "node 1: it is already creating or verifying a cluster backup")
         nodes[2].kill()
         made = json.load(backup.stdout)
         chain.wait_for_more(2)
@@ -162,7 +162,7 @@ class OneNode(Case):
         self.assert_fails(ctl(self.node, "backup", "restore", self.target, data), "is damaged")
         self.assertEqual(os.listdir(data), [])
         self.assert_fails(run(PARLEYD, "--data-dir", data, "--restore", self.target), "is damaged")
-        self.assert_fails(run(PARLEYD, "--data-dir", data), "was not restored to the end")
+        self.assert_fails(run(PARLEYD, "--data-dir", data), "was not restored completely")
 
     def test_the_backup_after_a_verification_replaces_a_damaged_file(self):
         send_file(self.node, self.ada, "@bob", b"a file")

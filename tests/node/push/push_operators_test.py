@@ -102,7 +102,7 @@ class Commands(PushApp):
     def test_only_the_admin_key_may_ask(self) -> None:
         for command in (("list",), ("off", "ios"), ("test", self.bob.name)):
             self.fails("admin.key", *command, key="viewer.key")
-            self.fails("only good for", *command, key="moderator.key")
+            self.fails("can only read", *command, key="moderator.key")
 
 
 class Trials(PushApp):

@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(opens_an_empty_directory_and_the_root_of_a_volume) {
 BOOST_AUTO_TEST_CASE(refuses_a_foreign_directory) {
   fs::create_directories(dir);
   std::ofstream{dir / "thesis.txt"} << "years of work";
-  BOOST_TEST(refused_with("holds something else (thesis.txt)"));
+  BOOST_TEST(refused_with("contains unrelated files (thesis.txt)"));
   BOOST_TEST(!fs::exists(dir / "rocksdb"));
 }
 

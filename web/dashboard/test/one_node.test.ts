@@ -40,7 +40,7 @@ suite("the dashboard of one node", end, () => {
     const operator = await Operator.open(browser, async () => link = await linkOf(node));
     await operator.sees("1 of 1");
     assert.match(operator.page.url(), /dashboard#\/$/);
-    await (await Operator.open(browser, () => Promise.resolve(link))).sees("this link was used");
+    await (await Operator.open(browser, () => Promise.resolve(link))).sees("this link was already used");
     await operator.page.reload();
     await operator.page.getByRole("button", { name: "Log out" }).click();
     await operator.sees("Run this on a node");
@@ -98,7 +98,7 @@ suite("the dashboard of one node", end, () => {
     await operator.goTo("Backups");
     await operator.begin("Back up now", { Target: "relative" });
     await operator.page.keyboard.press("Enter");
-    await dialog.getByRole("alert").filter({ hasText: "named from the root" }).waitFor();
+    await dialog.getByRole("alert").filter({ hasText: "absolute path" }).waitFor();
   });
 
   test("a message is followed from a user to its way", async () => {

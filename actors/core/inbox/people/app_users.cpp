@@ -37,9 +37,11 @@ complaint create_for_service(inbox_state& state, inbox_io& io, const origin& fro
     return ec::none;
   auto normalized = *normalize_name(name);
   if (app_id.empty() && is_derived_name(normalized))
-    return {ec::unknown_user, "only the app's id creates the account of a derived name"};
+    return {ec::unknown_user,
+            "an account with a derived name must be created by the app's user id"};
   if (app_id.empty() && !from.tenant.empty())
-    return {ec::unknown_user, "the users of a tenant have the app's ids, and no chosen names"};
+    return {ec::unknown_user,
+            "users of a tenant must be identified by the app's user id, not by name"};
   if (user_of(normalized) != state.id) // This inbox stands in for that of another tenant's service.
     return ec::name_taken;
   if (state.tenant_policy.state() == wire::tenant_state::deleting)
@@ -55,7 +57,7 @@ bool app_users::has_person(const waiting_request& x, std::string_view name,
                            std::string_view app_id) {
   auto wrong = create_for_service(state_, io_, *x.from, name, app_id);
   if (wrong == ec::none && !state_.is_open())
-    wrong = {ec::name_taken, "this account is closed for good"};
+    wrong = {ec::name_taken, "this account is permanently closed"};
   else if (wrong == ec::none && state_.account->role != record::role::person)
     wrong =
       forbidden("this is the account of a service", "manage it with parleyctl, or name a user");

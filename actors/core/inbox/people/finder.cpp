@@ -191,7 +191,7 @@ void finder::decide(const waiting_request& x, const wire::find_rooms& body) {
 complaint finder::choose_directory(const origin& from, std::string& directory) const {
   if (from.is_service())
     return directory.empty() && from.tenant.empty()
-             ? complaint{ec::malformed, "a service names the 'directory'"}
+             ? complaint{ec::malformed, "a service must specify 'directory'"}
              : ec::none;
   std::string own = state_.account ? state_.account->directory : "";
   if (own.empty() && from.tenant.empty())
@@ -200,7 +200,7 @@ complaint finder::choose_directory(const origin& from, std::string& directory) c
     return forbidden("this user has no directory",
                      "the app's backend can assign one, or the node can run with --directory");
   if (!directory.empty() && directory != own)
-    return forbidden("a user searches only their own directory", "leave 'directory' out");
+    return forbidden("a user can search only their own directory", "leave 'directory' out");
   directory = own;
   return ec::none;
 }

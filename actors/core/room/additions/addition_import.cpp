@@ -51,7 +51,7 @@ complaint check_imported_scheduled(const room_state& room,
   for (auto& x : xs) {
     if (x.time <= 0 || x.time > room.now.trusted() + ahead.count())
       return {ec::malformed,
-              "the 'time' of a scheduled message is after 1970, and at most a year ahead"};
+              "the 'time' of a scheduled message must be after 1970, and at most a year ahead"};
     bytes += as_scheduled(room.id, {}, x).size_bytes();
   }
   if (bytes > limits::imported_scheduled_bytes)

@@ -70,7 +70,7 @@ complaint polls::check_poll(const origin& from, seq_t seq) {
   if (of == nullptr)
     return ec::unknown_message;
   if (of->poll.options == 0)
-    return {ec::malformed, "this message is no poll"};
+    return {ec::malformed, "this message is not a poll"};
   if (room_.is_sealed())
     return would_be_plain("votes");
   of->now.tally.counts.resize(of->poll.options);
@@ -86,10 +86,11 @@ complaint polls::vote(const origin& from, const wire::vote& body) {
   std::ranges::sort(chosen);
   chosen.erase(std::unique(chosen.begin(), chosen.end()), chosen.end());
   if (!chosen.empty() && chosen.back() >= of.poll.options)
-    return {ec::malformed, "'options' of this poll are 0 to " + std::to_string(of.poll.options - 1)
-                             + ", not " + std::to_string(chosen.back())};
+    return {ec::malformed, "'options' of this poll must be 0 to "
+                             + std::to_string(of.poll.options - 1) + ", not "
+                             + std::to_string(chosen.back())};
   if (chosen.size() > of.poll.votes)
-    return {ec::too_many, "each member chooses at most " + std::to_string(of.poll.votes)
+    return {ec::too_many, "each member can choose at most " + std::to_string(of.poll.votes)
                             + " of the options of this poll"};
   if (chosen == known_.find({body.seq, from.user})->now.chosen)
     return ec::none;

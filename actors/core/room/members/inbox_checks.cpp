@@ -54,15 +54,15 @@ bool inbox_checks::admits(const waiting_request& x, room_log& log) const {
   if (x.what.probing)
     refuse_probe(x, log);
   else if (wait != 0)
-    log.postpone(x, wait, "this account reaches no more new people today");
+    log.postpone(x, wait, "this account has reached its daily limit for contacting new people");
   return !x.what.probing && wait == 0;
 }
 
 bool inbox_checks::may_reach(const waiting_request& x, const person& whom, room_log& log) const {
   if (!of(whom.first).confined || x.from->is_trusted())
     return true;
-  log.refuse(
-    x, forbidden("only the app reaches " + whom.second, "its backend must open the conversation"));
+  log.refuse(x, forbidden("only the app can contact " + whom.second,
+                          "its backend must open the conversation"));
   return false;
 }
 

@@ -17,7 +17,7 @@ bool room_pace::lets_write(const waiting_request& x) {
   std::chrono::microseconds wait = std::chrono::seconds{room_.conversation->newcomers};
   auto left = member->since + wait.count() - room_.now.trusted();
   if (left > 0)
-    log_.postpone(x, left, "newcomers wait before they write here");
+    log_.postpone(x, left, "new members must wait before they can write here");
   return left <= 0;
 }
 
@@ -40,7 +40,7 @@ bool room_pace::lets_mention_all(const waiting_request& x) {
   auto now = room_.now.steady;
   if (now < next_mention_all_) {
     log_.postpone(x, (next_mention_all_ - now).count(),
-                  "all members are mentioned at most once in "
+                  "all members can be mentioned at most once in "
                     + std::to_string(limits::mention_all_every.count()) + " seconds");
     return false;
   }

@@ -88,7 +88,8 @@ void grow_requests::decide(const waiting_request& x, const wire::grow& body) {
   } else if (is_screened(*x.from)) {
     if (results_.has_no_result(with_name(x), body.counter, 0, digest_of(body.content)))
       log_.refuse(
-        x, forbidden("only services grow messages where a before-send hook or a word list applies",
+        x, forbidden("only services can stream (grow) messages where a before-send hook or a "
+                     "word list applies",
                      "send the whole message at once"));
     remove(x.from->user, body.counter);
   } else if (body.step == wire::grow_step::piece) {
@@ -113,7 +114,7 @@ void grow_requests::take_piece(const waiting_request& x, const wire::grow& body)
   if (body.offset <= known->text.size()) {
     auto repeated = std::string_view{known->text}.substr(body.offset, text.size());
     if (!text.starts_with(repeated))
-      return log_.refuse(x, ec::conflict, "the piece differs from the text so far");
+      return log_.refuse(x, ec::conflict, "the piece conflicts with the text streamed so far");
     known->text += text.substr(repeated.size());
   }
   auto now = room_.now.steady;
@@ -148,7 +149,8 @@ grow_requests::growing* grow_requests::begin(const waiting_request& x, const wir
   if (wrong != ec::none)
     results_.refuse(x, body.counter, digest_of_piece, wrong);
   else if (all_.size() >= limits::growing_per_room)
-    log_.postpone(x, time{limits::growing_beat}.count(), "too many messages grow here");
+    log_.postpone(x, time{limits::growing_beat}.count(),
+                  "too many streaming (growing) messages in this conversation");
   else if (pace_.lets_send(x))
     return &all_.emplace_back(
       growing{x.from, body.counter, reply_to, room_.now.steady, body.stoppable, thread});
@@ -158,7 +160,8 @@ grow_requests::growing* grow_requests::begin(const waiting_request& x, const wir
 void grow_requests::end(const waiting_request& x, const wire::grow& body) {
   auto known = find(x.from->user, body.counter);
   if (known != nullptr && !body.content.body.starts_with(known->text))
-    return log_.refuse(x, ec::conflict, "the message does not begin with its pieces");
+    return log_.refuse(x, ec::conflict,
+                       "the final message must begin with the text already streamed");
   sends_.decide(x, as_send(body, body.content), known != nullptr);
   remove(x.from->user, body.counter);
 }

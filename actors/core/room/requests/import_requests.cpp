@@ -191,14 +191,15 @@ complaint import_requests::check(const wire::import_batch& body) const {
   auto is_live = room_.conversation ? room_.is_live() : body.head->live;
   if (!body.messages.empty()
       && (is_live || (room_.conversation && room_.conversation->imported != 0)))
-    return {ec::conflict, "messages come before members, and a live room has none"};
+    return {ec::conflict,
+            "messages must be imported before members, and cannot be imported into a live room"};
   auto before =
     room_.conversation ? std::max(room_.last_time, room_.conversation->created) : body.head->time;
   for (auto& message : body.messages)
     if (message.time < std::exchange(before, message.time))
       return {ec::malformed, "a message is older than the one before it, or than its conversation"};
   if (before > room_.now.wall)
-    return {ec::malformed, "a time lies in the future"};
+    return {ec::malformed, "an imported time must not be in the future"};
   auto seq = body.start;
   for (auto& message : body.messages) {
     if (message.content.extra && message.content.extra->reply_to >= seq)
@@ -232,7 +233,7 @@ complaint import_requests::check_threads_and_pins(const wire::import_batch& body
       replies[seq] = 0;
     else if (!replies.contains(thread))
       return {ec::unknown_message,
-              "'thread' must be the seq of an earlier message that is no reply"};
+              "'thread' must be the seq of an earlier message that is not a reply"};
     else if (++replies[thread] > limits::replies_per_thread)
       return over(limits::replies_per_thread, "replies in a thread");
     if (message.pinned && ++pins > limits::pins_per_room)
@@ -301,7 +302,7 @@ void import_requests::decide(const waiting_request& x, const wire::import_batch&
   else if (room_.is_importing() && known->import_fingerprint != body.fingerprint)
     wrong = {ec::conflict, "an import of other lines into this conversation is under way"};
   else if (known && !room_.is_importing() && known->imported == 0)
-    wrong = {ec::conflict, "the conversation is in use, and times never go back"};
+    wrong = {ec::conflict, "cannot import into a conversation that is already in use"};
   if (wrong == ec::none && goes_on(body))
     take(*x.from, body);
   ordinals_.reset();

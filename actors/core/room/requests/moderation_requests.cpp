@@ -105,7 +105,7 @@ complaint moderation_requests::may_give_role(const origin& from,
   if (room_.is_managed_by(from)
       || given.rank < room_.standing_of(*room_.members.current(from.user)).rank)
     return ec::none;
-  return forbidden("you give only roles of a lower rank than yours",
+  return forbidden("you can assign only roles of a lower rank than yours",
                    "ask a member of a higher rank");
 }
 

@@ -100,7 +100,8 @@ void report_requests::decide(const waiting_request& x, const wire::report& body)
     return log_.refuse(x, forbidden("this is not the secret of message " + std::to_string(seq),
                                     "send the secret that decrypts it"));
   if (auto wait = checks_.of(x.from->user).wait_ms; wait != 0)
-    return log_.postpone(x, time_us{wait} * 1000, "this account makes no more reports today");
+    return log_.postpone(x, time_us{wait} * 1000,
+                         "this account has reached its daily limit of reports");
   auto is_new = known->version == 0;
   auto now = is_new ? new_case(body, *evidence) : *std::move(known);
   auto is_edited = !is_new && add_edits(kept, *evidence);

@@ -75,7 +75,7 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
   auto changed = [&](wire::event what) { change_conversation(room_, log_, x, std::move(what)); };
   if (!now.type.empty()
       && (body.what == wire::room_change::inviters || needed == permission::open_mention_all))
-    return log_.refuse(x, forbidden("the room's type says who may do that",
+    return log_.refuse(x, forbidden("this permission is set by the room's type",
                                     "change the permissions of the type instead"));
   auto is_title = body.what == wire::room_change::title;
   auto judged =
@@ -161,13 +161,13 @@ void settings_requests::share(const waiting_request& x, wire::history_access how
   if (how == wire::history_access::joined)
     change(0, history_closed);
   else if (room_.is_sealed())
-    log_.answer(x, wire::make_error(ec::sealed_only, "a sealed room shares no history"));
+    log_.answer(x, wire::make_error(ec::sealed_only, "a sealed room cannot share its history"));
   else if (how == wire::history_access::shared)
     change(from != 0 ? from : room_.head + 1, history_shared);
   else if (x.from->is_backend_with(scope::read))
     change(1, past_shared);
   else
-    log_.refuse(x, forbidden("only an API key with the scope 'read' shares the past",
+    log_.refuse(x, forbidden("only an API key with the scope 'read' can share earlier messages",
                              "use such a key, or set 'history' to 'shared'"));
 }
 

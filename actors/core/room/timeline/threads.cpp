@@ -59,7 +59,7 @@ complaint threads::check_root(const origin& from, seq_t root) {
   if (of->is != subject::message && (of->now.replies == 0 || !sees_replies))
     return ec::unknown_message;
   if (of->thread != 0)
-    return {ec::malformed, "a reply begins no thread of its own"};
+    return {ec::malformed, "a reply cannot start a thread of its own"};
   return ec::none;
 }
 

@@ -13,7 +13,7 @@ namespace {
 void forbid_fields(http_call& x, std::initializer_list<const char*> names) {
   for (auto name : names)
     if (x.arguments().contains(name))
-      throw wire::bad_json{"'" + std::string{name} + "' is no field of this route"};
+      throw wire::bad_json{"'" + std::string{name} + "' is not a field of this route"};
 }
 
 /// The account is to keep the app's id, so the request needs that and not only the derived name.

@@ -111,7 +111,7 @@ void send_to_many(http_call& x) {
   if (!to.is_array() || to.empty() || !std::all_of(to.begin(), to.end(), is_user))
     wire::refuse_value("to", R"(a list of users, as in ["@ada"])", to);
   if (to.size() > limits::names_per_request)
-    return x.refuse(ec::too_large, "a message goes to up to "
+    return x.refuse(ec::too_large, "a message can be sent to at most "
                                      + std::to_string(limits::names_per_request)
                                      + " users at a time");
   for (auto& user : to)

@@ -113,7 +113,8 @@ BOOST_AUTO_TEST_CASE(a_group_never_has_an_even_number_of_replicas) {
 BOOST_AUTO_TEST_CASE(while_everything_is_on_one_node_nodes_can_only_come_or_go_empty) {
   auto map = cluster_of(1);
   must_do(map, node(2));
-  auto words = "everything is on one node until 3 are there, and 2 are: let others join first";
+  auto words = "all data stays on one node until 3 nodes have joined, and the cluster has "
+               "2: let others join first";
   must_refuse(map, leave_node{{1}}, words);
   must_refuse(map, replace_node{{1}, node(3)}, words);
   must_refuse(map, move_replica{{7}, {1}, {2}}, words);
@@ -180,11 +181,13 @@ BOOST_AUTO_TEST_CASE(who_leaves_may_stay_after_all) {
 BOOST_AUTO_TEST_CASE(the_last_three_cannot_leave) {
   auto map = cluster_of(3);
   must_refuse(map, leave_node{{1}},
-              "everything is kept on 3 nodes, and no more are there: let another one join first");
+              "all data is replicated on 3 nodes, and the cluster has no spare node: let "
+              "another one join first");
   must_do(map, node(4));
   must_do(map, leave_node{{1}});
   must_refuse(map, leave_node{{2}},
-              "everything is kept on 3 nodes, and no more are there: let another one join first");
+              "all data is replicated on 3 nodes, and the cluster has no spare node: let "
+              "another one join first");
 }
 
 BOOST_AUTO_TEST_CASE(a_replacement_gets_just_what_the_other_had) {
@@ -234,7 +237,7 @@ BOOST_AUTO_TEST_CASE(a_disk_is_known_from_its_first_sight_on) {
   auto map = cluster_of(3);
   must_do(map, seen{{2}, 77});
   BOOST_TEST(core::apply(map, as_change(seen{{2}, 77})).ok());
-  must_refuse(map, seen{{2}, 78}, "node 2 has another disk than the cluster knows");
+  must_refuse(map, seen{{2}, 78}, "node 2 has a different disk from the one that it joined with");
 }
 
 BOOST_AUTO_TEST_CASE(only_who_leaves_is_emptied) {

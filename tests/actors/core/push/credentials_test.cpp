@@ -95,10 +95,10 @@ BOOST_AUTO_TEST_CASE(settings_have_limits) {
   x.hosts.assign(limits::push_hosts, "push.invalid");
   BOOST_TEST(core::check_app(x) == "");
   x.hosts.emplace_back("push.invalid");
-  BOOST_TEST(core::check_app(x) == "an app has at most 16 hosts");
+  BOOST_TEST(core::check_app(x) == "an app can have at most 16 hosts");
   for (auto host : {"", "Push.invalid", "push.invalid/x", "https://push.invalid"}) {
     x.hosts = {host};
-    BOOST_TEST(core::check_app(x).starts_with("a host is"), host);
+    BOOST_TEST(core::check_app(x).starts_with("a host must be"), host);
   }
 }
 

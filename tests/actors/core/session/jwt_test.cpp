@@ -229,7 +229,7 @@ BOOST_AUTO_TEST_CASE(rules_that_would_believe_anybody_are_refused) {
 BOOST_AUTO_TEST_CASE(a_client_is_told_the_fault_but_not_the_settings) {
   auto verdict = verdict_on(sign_jwt(of("ada", R"(, "iss": "me")"), secret),
                             {"HS256", secret, "https://inner.example.org"});
-  BOOST_TEST(verdict.reason == "the token is of another issuer (iss)");
+  BOOST_TEST(verdict.reason == "the token is from another issuer (iss)");
   BOOST_TEST(verdict.advice.ends_with("https://inner.example.org"));
 }
 
@@ -247,7 +247,7 @@ BOOST_AUTO_TEST_CASE(every_key_of_a_file_lets_in) {
   BOOST_TEST(lets_in_ada(sign_jwt(of("ada"), old_key, JWT_ALG_RS256, R"({"kid": "1"})"), both));
   BOOST_TEST(lets_in_ada(sign_jwt(of("ada"), new_key, JWT_ALG_RS256), both));
   BOOST_TEST(what_is_wrong_with({"RS256", old_shown + new_shown.substr(0, 100)})
-             == "key 2 is no public key for RS256");
+             == "key 2 is not a public key for RS256");
 }
 
 BOOST_AUTO_TEST_CASE(a_key_set_that_is_of_no_use_is_refused_with_the_cause) {
@@ -265,7 +265,7 @@ BOOST_AUTO_TEST_CASE(a_key_set_that_is_of_no_use_is_refused_with_the_cause) {
         std::string{R"({"kty": "RSA", "n": "xyzw", "e": "AQAB"})"},
         std::string{R"({"kty": "EC", "crv": "P-256", "x": "AQAB", "y": "AQAB"})"}})
     BOOST_TEST(cause(R"({"keys": [)" + useless + "]}").starts_with("it has no key"), useless);
-  BOOST_TEST(cause("<html>").starts_with("it is no key set"));
+  BOOST_TEST(cause("<html>").starts_with("it is not a key set"));
   BOOST_TEST(cause(R"({"jwks_uri": "https://id.example.org/keys"})").ends_with("org/keys"));
   std::string many = key + "}";
   for (size_t i = 0; i < limits::jwt_keys; ++i)

@@ -50,7 +50,7 @@ BOOST_DATA_TEST_CASE(damage_of_the_node_does_not_get_into_a_backup, plain_and_en
   // The middle of a small encrypted file is padding, which nothing reads.
   flip(fresh, (fs::file_size(fresh) + (encrypted ? disk_cipher::header_bytes : 0)) / 2);
   backup_progress progress;
-  BOOST_TEST(says(back_up(progress, 1, [] {}), fresh.filename().string() + " is not what was"));
+  BOOST_TEST(says(back_up(progress, 1, [] {}), fresh.filename().string() + " does not match its"));
   BOOST_TEST(known().size() == 1u);
   BOOST_TEST(verify(1).text == "");
 }
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(a_directory_that_holds_something_else_takes_no_backups) {
   begin();
   backups = place.path();
   backup_progress progress;
-  BOOST_TEST(says(back_up(progress, 0, [] {}), "holds something else (data)"));
+  BOOST_TEST(says(back_up(progress, 0, [] {}), "contains unrelated files (data)"));
   backups = place.path() / "no" / "disk";
   BOOST_TEST(says(back_up(progress, 0, [] {}), "cannot make " + backups.string()));
   BOOST_TEST(says(verify(), "cannot read " + backups.string()));

@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(a_half_made_backup_is_not_taken_for_one_and_goes_with_the_n
     std::unique_ptr<backup_reader> last;
     BOOST_TEST(open(last).text == "");
     BOOST_TEST(last->number() == 1u);
-    BOOST_TEST(says(verify(there[1].number), "there is no whole backup"));
+    BOOST_TEST(says(verify(there[1].number), "there is no complete backup"));
   }
   auto there = known();
   BOOST_TEST(there.size() == 2u);
@@ -183,7 +183,8 @@ BOOST_AUTO_TEST_CASE(one_backup_at_a_time_is_made_in_a_directory) {
   status result;
   BOOST_TEST(!work->step(result));
   backup_progress none;
-  BOOST_TEST(says(back_up(none, 0, [] {}), "another backup is made in " + backups.string()));
+  BOOST_TEST(
+    says(back_up(none, 0, [] {}), "another backup is being created in " + backups.string()));
   while (!work->step(result))
     continue;
   BOOST_TEST(result.text == "");
@@ -252,7 +253,7 @@ BOOST_FIXTURE_TEST_CASE(a_node_of_a_cluster_comes_back_only_as_one_on_its_own, c
   begin_cluster(shard_count);
   back_up();
   BOOST_TEST(verify().text == "");
-  BOOST_TEST(says(restore(), "is of node 2 of a cluster, which must not have it back"));
+  BOOST_TEST(says(restore(), "is from node 2 of a cluster and cannot be restored"));
   BOOST_TEST(!fs::exists(restored));
   BOOST_TEST(restore(0, true).text == "");
   auto again = open_in(restored);
