@@ -59,6 +59,19 @@ class Schools(OneNode):
             self.refused("forbidden", token, "GET directory/people?prefix=south",
                          Parley_Tenant=self.south.tenant)
 
+    def test_the_list_of_the_service_token_has_the_rooms_of_one_tenant(self) -> None:
+        service = Key("service~" + self.node.secret("service.token"))
+        north, south = (service.at(x.tenant) for x in (self.north, self.south))
+        cursor = self.does(south, "GET conversations?with_cursor=true")["cursor"]
+        rooms = [self.does(x, "POST rooms", {"title": "staff"})["room"] for x in (north, south)]
+        for token, room in zip((north, south), rooms):
+            wait_for(lambda x=token, y=room: y in self.listed(x))
+        for query in ("", f"?changed_since={cursor}"):
+            page = self.does(south, f"GET conversations{query}")
+            self.assertEqual([x["conversation"] for x in page["conversations"]], rooms[1:])
+        self.assertEqual(self.does(north, "GET conversations")["total"], 1)
+        self.assertNotIn(rooms[0], self.listed(service))
+
     def test_a_user_acts_for_nobody(self) -> None:
         for key in (self.north, self.key):
             ada, bob = self.user_in(key), self.user_in(key)

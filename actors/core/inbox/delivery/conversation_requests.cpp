@@ -90,7 +90,7 @@ conversation_requests::conversation_requests(inbox_state& state, inbox_io& io,
                                              receipt_queue& receipts, presence& people,
                                              pushes& push)
     : state_(state), io_(io), heads_(heads), rests_(rests), receipts_(receipts), people_(people),
-      pushes_(push) {
+      pushes_(push), tenants_(state, io) {
   // nop
 }
 
@@ -339,8 +339,15 @@ void conversation_requests::count_unread(std::vector<conversation_id> in,
 void conversation_requests::decide(const waiting_request& x, const wire::list_conversations& body) {
   if (!body.changed_since.empty() && !is_list_cursor(body.changed_since))
     return io_.refuse(x, {ec::malformed, "'changed_since' must be the 'cursor' of an answer"});
+  if (listed_tenants::applies_to(*x.from) && !going_on_)
+    return tenants_.load(x, [this, x] { show_list(x); });
+  show_list(x);
+}
+
+void conversation_requests::show_list(const waiting_request& x) {
+  auto& body = std::get<wire::list_conversations>(x.what.body);
   if (must_ask())
-    ask_for_page(body);
+    ask_for_page(x);
   else if (body.wants_cursor() && !going_on_)
     heads_.ask_all_again();
   if (!knows_heads(body.first_tag())) {
@@ -350,10 +357,9 @@ void conversation_requests::decide(const waiting_request& x, const wire::list_co
   if (body.wants_cursor())
     return count_unread(not_counted({}, true), [this, x] { show_changes(x); });
   if (body.unread) // The filter needs the counts.
-    return count_unread(
-      not_counted(body.first_tag(), body.which != wire::conversation_list::shown),
-      [this, x] { show_page(x, select(std::get<wire::list_conversations>(x.what.body))); });
-  auto what = select(body);
+    return count_unread(not_counted(body.first_tag(), body.which != wire::conversation_list::shown),
+                        [this, x] { show_page(x, select(x)); });
+  auto what = select(x);
   for (auto id : what.ids)
     state_.list.at(id).doubt_counts(state_.now.trusted());
   auto counted = what.sums ? not_counted(body.first_tag(), false) : what.ids;
@@ -385,11 +391,12 @@ bool conversation_requests::knows_heads(std::string_view tag) const {
 
 /// The first page needs all heads of its list, for the order and the sums. Further pages ask only
 /// for their own.
-void conversation_requests::ask_for_page(const wire::list_conversations& what) {
+void conversation_requests::ask_for_page(const waiting_request& x) {
+  auto& what = std::get<wire::list_conversations>(x.what.body);
   auto keeps_order = state_.now.steady < order_kept_until_
                      && (tag_of_order_.empty() || tag_of_order_ == what.first_tag());
   if (what.after && keeps_order && knows_heads(what.first_tag()))
-    return heads_.ask_once(select(what).ids);
+    return heads_.ask_once(select(x).ids);
   order_kept_until_ = state_.now.steady + limits::list_order_kept;
   tag_of_order_ = what.first_tag();
   std::vector<conversation_id> all;
@@ -409,7 +416,8 @@ std::vector<conversation_id> conversation_requests::not_counted(std::string_view
 }
 
 conversation_requests::selection
-conversation_requests::select(const wire::list_conversations& what) const {
+conversation_requests::select(const waiting_request& request) const {
+  auto& what = std::get<wire::list_conversations>(request.what.body);
   using list = wire::conversation_list;
   auto after = what.which == list::all ? sort_key{{}, {}, what.after}
                                        : sort_key{what.pinned, what.active, what.after};
@@ -418,8 +426,8 @@ conversation_requests::select(const wire::list_conversations& what) const {
   list_filter filter{what};
   result.sums = what.which == list::shown;
   for_each_concerned(what.first_tag(), [&](conversation_id id, const list_entry& x) {
-    if ((what.which != list::all && x.hidden() != (what.which == list::hidden))
-        || !filter.passes(x))
+    if ((what.which != list::all && x.hidden() != (what.which == list::hidden)) || !filter.passes(x)
+        || !tenants_.is_visible(id, *request.from))
       return;
     ++result.total;
     auto at = what.which == list::all ? sort_key{{}, {}, id}
@@ -438,7 +446,7 @@ conversation_requests::select(const wire::list_conversations& what) const {
 /// The answer waits for the stamps, as every answer from memory waits for earlier appends.
 void conversation_requests::show_changes(const waiting_request& x) {
   auto& asked = std::get<wire::list_conversations>(x.what.body);
-  auto what = select(asked);
+  auto what = select(x);
   effect stamps;
   auto& changes = what.changes.emplace(state_, asked.changed_since, stamps);
   if (!stamps.empty())
@@ -530,7 +538,7 @@ void conversation_requests::answer_page(const waiting_request& x, const selectio
     wire::has_extra(std::get<wire::list_conversations>(x.what.body).with, wire::with_data);
   wire::conversations_page page{{}, what.more, what.total};
   if (what.sums)
-    sum_up(std::get<wire::list_conversations>(x.what.body), page);
+    sum_up(x, page);
   size_t each = with_data ? 4 : 3;
   std::deque<listed_data> data;
   std::vector<frame> lasts;
@@ -557,17 +565,22 @@ void conversation_requests::answer_page(const waiting_request& x, const selectio
   }
   auto cursor = what.changes ? what.changes->complete(page) : std::string{};
   page.cursor = cursor;
+  if (what.changes) // They ignore filters.
+    std::erase_if(page.conversations,
+                  [&](auto& row) { return !tenants_.is_visible(row.id, *x.from); });
   io_.answer_from_memory(x, std::move(page));
   if (state_.devices.empty())
     rests_.update_now_and_then();
 }
 
-void conversation_requests::sum_up(const wire::list_conversations& asked,
+void conversation_requests::sum_up(const waiting_request& request,
                                    wire::conversations_page& page) const {
+  auto& asked = std::get<wire::list_conversations>(request.what.body);
   page.badge = pushes_.badge();
   list_filter filter{asked};
-  for_each_concerned(asked.first_tag(), [&](conversation_id, const list_entry& x) {
-    if (x.hidden() || x.unread() == 0 || !filter.passes(x))
+  for_each_concerned(asked.first_tag(), [&](conversation_id id, const list_entry& x) {
+    if (x.hidden() || x.unread() == 0 || !filter.passes(x)
+        || !tenants_.is_visible(id, *request.from))
       return;
     (x.box.is_muted(state_.now.trusted()) ? page.muted_unread : page.unread) += x.unread();
     page.mentions += x.counted.mentions;

@@ -4,6 +4,7 @@
 #include "actors/core/inbox/delivery/conversation_heads.hpp"
 #include "actors/core/inbox/delivery/conversation_rests.hpp"
 #include "actors/core/inbox/delivery/list_changes.hpp"
+#include "actors/core/inbox/delivery/listed_tenants.hpp"
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/push/pushes.hpp"
@@ -77,8 +78,9 @@ private:
                           const std::function<void(conversation_id, list_entry&)>& use) const;
   bool knows_heads(std::string_view tag) const;
 
-  void ask_for_page(const wire::list_conversations& what);
-  selection select(const wire::list_conversations& what) const;
+  void show_list(const waiting_request& x);
+  void ask_for_page(const waiting_request& x);
+  selection select(const waiting_request& request) const;
   std::vector<conversation_id> not_counted(std::string_view tag, bool hidden_too) const;
   void show_changes(const waiting_request& x);
   void show_page(const waiting_request& x, const selection& what);
@@ -89,7 +91,7 @@ private:
   void replace_results(const rows& found, const std::vector<size_t>& places,
                        std::vector<query> again, const std::function<void(const rows&)>& then);
   void answer_page(const waiting_request& x, const selection& what, const rows& found);
-  void sum_up(const wire::list_conversations& asked, wire::conversations_page& page) const;
+  void sum_up(const waiting_request& request, wire::conversations_page& page) const;
 
   inbox_state& state_;
   inbox_io& io_;
@@ -98,6 +100,7 @@ private:
   receipt_queue& receipts_;
   presence& people_;
   pushes& pushes_;
+  listed_tenants tenants_;
   std::vector<waiting_request> waiting_;
   std::chrono::microseconds order_kept_until_{};
   std::string tag_of_order_;

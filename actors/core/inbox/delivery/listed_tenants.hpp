@@ -1,0 +1,44 @@
+#pragma once
+
+#include "actors/core/inbox/inbox_io.hpp"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace parley::core {
+
+/// The tenant of each room in the list of an unbound service. Such a service is a member of the
+/// rooms that it created in all tenants, but each of its requests is in one tenant.
+class listed_tenants {
+public:
+  listed_tenants(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+    // nop
+  }
+
+  static bool applies_to(const origin& who) noexcept {
+    return who.is_service() && !who.bound;
+  }
+
+  /// Reads the tenants that are not known yet. If that fails, the request gets `retry`.
+  void load(const waiting_request& x, const std::function<void()>& then);
+
+  /// A room whose tenant is not known yet is hidden.
+  bool is_visible(conversation_id id, const origin& to) const {
+    if (!applies_to(to))
+      return true;
+    auto at = tenants_.find(id);
+    return at != tenants_.end() && at->second == to.tenant;
+  }
+
+private:
+  void load_batches(const waiting_request& x, std::vector<conversation_id> ids,
+                    const std::function<void()>& then);
+
+  inbox_state& state_;
+  inbox_io& io_;
+  std::map<conversation_id, std::string> tenants_;
+};
+
+} // namespace parley::core
