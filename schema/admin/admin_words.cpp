@@ -217,6 +217,14 @@ std::string ids_of(const request_body& x) {
     return user->since == 0 ? "all" : "since " + std::to_string(user->since);
   if (auto kept = std::get_if<keep_case>(&given->what))
     return kept->until == 0 ? "deleted" : "until " + std::to_string(kept->until);
+  if (auto lock = std::get_if<lock_account>(&given->what))
+    return lock->until == 0                        ? "unlocked"
+           : lock->until == lock_account::for_good ? "forever"
+                                                   : "until " + std::to_string(lock->until);
+  if (auto added = std::get_if<add_key>(&given->what))
+    return added->name;
+  if (auto removed = std::get_if<remove_key>(&given->what))
+    return removed->name;
   if (auto id = webhook_in(given->what))
     return std::to_string(id.value);
   if (auto change = std::get_if<change_push>(&given->what))

@@ -3,6 +3,7 @@
 #include "actors/core/base/rate_limit.hpp"
 #include "schema/limits/connections.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <mutex>
@@ -26,11 +27,12 @@ public:
   };
 
   struct place {
-    size_t connections = 0;   ///< Guarded by `address_limits`.
-    bool bounded = false;     ///< Or it may do what it likes.
-    rate_limit passwords;     ///< Wrong ones.
-    rate_limit registrations; ///< New accounts.
-    rate_limit told;          ///< Refusals in the audit log.
+    size_t connections = 0;               ///< Guarded by `address_limits`.
+    bool bounded = false;                 ///< Or it may do what it likes.
+    rate_limit passwords;                 ///< Wrong ones.
+    rate_limit registrations;             ///< New accounts.
+    rate_limit told;                      ///< Refusals in the audit log.
+    std::atomic<bool> drops_lines{false}; ///< The audit log has the marker of the current gap.
   };
 
   /// An address, and what came from there. Stays where it is while a connection of it

@@ -76,8 +76,14 @@ std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number
   auto comes_back = outcome == ec::none && x.what == "login-by-token";
   auto comes_in = outcome == ec::none && (x.what == "login" || x.what == "register");
   auto deletes = outcome == ec::none && (x.what == "close-account" || x.what == "delete-tenant");
-  if (not_now || comes_back || !(comes_in || deletes || from.told.take(told_rate, now)))
+  if (not_now || comes_back)
     return std::nullopt;
+  if (!comes_in && !deletes) {
+    auto drops = !from.told.take(told_rate, now);
+    auto is_marked = from.drops_lines.exchange(drops);
+    if (drops)
+      return is_marked ? std::nullopt : std::optional{line{"lines-dropped", "-", ec::too_fast}};
+  }
   return line{x.what, std::move(x.user), outcome};
 }
 

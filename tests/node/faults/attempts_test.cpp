@@ -83,6 +83,16 @@ BOOST_AUTO_TEST_CASE(what_operators_did_is_written_down) {
   BOOST_TEST(audited(node, {"event=admin-drain", "from=127.0.0.1"}) == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(the_audit_log_names_keys_and_tells_a_lock_from_an_unlock) {
+  node_process node;
+  BOOST_TEST(ctl(node, {"key", "add", "shop", "billing", "--scope", "send"}).status == 0);
+  BOOST_TEST(ctl(node, {"lock", "shop"}).status == 0);
+  BOOST_TEST(ctl(node, {"unlock", "shop"}).status == 0);
+  BOOST_TEST(audited(node, {"event=admin-add-key", "ids=billing"}) == 1u);
+  BOOST_TEST(audited(node, {"event=admin-lock", "ids=forever"}) == 1u);
+  BOOST_TEST(audited(node, {"event=admin-lock", "ids=unlocked"}) == 1u);
+}
+
 BOOST_AUTO_TEST_CASE(nothing_secret_is_in_a_log) {
   node_process node{std::vector<std::string>{"--log-level", "debug"}};
   register_person(node, "ada");

@@ -53,6 +53,16 @@ BOOST_AUTO_TEST_CASE(wrong_passwords_of_an_address_are_bounded_and_right_ones_ar
   BOOST_TEST((attempts.admit(stranger, by_token.body, 1h) == ec::none));
 }
 
+BOOST_AUTO_TEST_CASE(one_line_marks_where_lines_are_dropped) {
+  std::vector<std::string_view> events;
+  for (int i = 0; i < 30; ++i)
+    if (auto line = login(ec::wrong_credentials))
+      events.push_back(line->what);
+  std::vector<std::string_view> expected(20, "login");
+  expected.emplace_back("lines-dropped");
+  BOOST_TEST(events == expected);
+}
+
 BOOST_AUTO_TEST_CASE(a_device_that_comes_back_is_no_news) {
   attempts.watch(stranger, {1, wire::login{"ada", {}, "token", {}}, {}});
   BOOST_TEST(!attempts.take_outcome(1, ec::none, 1h).has_value());
