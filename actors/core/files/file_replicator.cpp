@@ -64,9 +64,12 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
 void file_replicator::on(put_piece&& x) {
   upload_key key{{x.user.high, x.user.low ^ x.from.tenant}, x.file};
   if (!x.unnamed && banned_since(x.file.hash_bytes(), shard_of(x.user))) {
-    uploads_.erase(key);
+    auto refusal = wire::make_error(ec::bad_file, "an operator has banned this file");
+    if (auto dropped = uploads_.extract(key))
+      for (auto& waiting : dropped.mapped().askers)
+        out_->answer(waiting, refusal);
     files_.drop(key);
-    return out_->answer(x.from, wire::make_error(ec::bad_file, "an operator has banned this file"));
+    return out_->answer(x.from, refusal);
   }
   auto only_asks = x.data.empty() && x.file.size != 0;
   if (x.kept && (has_bucket() ? only_asks : files_.has(x.file)))

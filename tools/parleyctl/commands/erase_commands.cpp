@@ -136,7 +136,8 @@ void add_erase_commands(CLI::App& to, options& out) {
     ->required()
     ->expected(1, static_cast<int>(limits::erased_at_once))
     ->check(CLI::PositiveNumber);
-  add("file", "A file and every message that refers to it; also bans the file", plan_file)
+  add("file", "A file and every message that refers to it, in all tenants; also bans the file",
+      plan_file)
     ->add_option("SHA256", words->what, "File hash, as shown by `report show` and `trace message`")
     ->required()
     ->check(check_sha256);
