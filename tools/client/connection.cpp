@@ -17,8 +17,8 @@ namespace parley::client {
 
 namespace {
 
-/// A frame of full size and a good read behind its start.
-constexpr size_t shared_bytes = limits::frame_bytes + (256 << 10);
+/// The space for one read, behind the start of a frame of the maximum size.
+constexpr size_t read_bytes = 256 << 10;
 
 /// Of what is sealed, in one read.
 constexpr size_t sealed_bytes = 64 << 10;
@@ -42,8 +42,9 @@ std::string host_of(const address& x) {
   return (is_ipv6 ? "[" + x.host + "]" : x.host) + ":" + std::to_string(x.port);
 }
 
-char* shared_buffer() {
-  static thread_local std::vector<uint64_t> words(shared_bytes / frame::word);
+char* shared_buffer(size_t bytes) {
+  static thread_local std::vector<uint64_t> words;
+  words.resize(std::max(words.size(), bytes / frame::word));
   return reinterpret_cast<char*>(words.data());
 }
 
@@ -51,7 +52,8 @@ char* shared_buffer() {
 
 connection::connection(asio::io_context& context, owner& who,
                        std::shared_ptr<core::tls_context> trust, speech how)
-    : socket_(context), resolver_(context), owner_(&who), trust_(std::move(trust)), speech_(how) {
+    : socket_(context), resolver_(context), owner_(&who), trust_(std::move(trust)), speech_(how),
+      max_frame_bytes_(limits::frame_bytes) {
   // nop
 }
 
@@ -123,10 +125,11 @@ void connection::wait_for_input() {
 void connection::read() {
   for (int i = 0; i < reads_per_turn && owner_ != nullptr; ++i) {
     auto start = unfinished_.size();
-    auto buffer = shared_buffer();
+    auto capacity = max_frame_bytes_ + read_bytes;
+    auto buffer = shared_buffer(capacity);
     std::memcpy(buffer, unfinished_.data(), start);
     asio::error_code error;
-    auto room = shared_bytes - start;
+    auto room = capacity - start;
     auto has_layers = tls_ || websocket_;
     auto size = has_layers ? open_layers(buffer + start, room, error)
                            : read_some(buffer + start, room, error);
@@ -186,7 +189,7 @@ size_t connection::cut(std::string_view bytes) {
   size_t done = 0;
   while (owner_ != nullptr) {
     auto rest = bytes.substr(done);
-    auto head = read_frame_head(rest, limits::frame_bytes);
+    auto head = read_frame_head(rest, max_frame_bytes_);
     if (head.error != ec::none) {
       fail("the server sent a frame that is too large");
       break;

@@ -48,6 +48,11 @@ public:
   connection(asio::io_context& context, owner& who, std::shared_ptr<core::tls_context> trust = {},
              speech how = speech::frames);
 
+  /// Raises the size limit of incoming frames above that of the client protocol.
+  void accept_frames_up_to(size_t bytes) noexcept {
+    max_frame_bytes_ = bytes;
+  }
+
   void open(const address& to);
 
   /// Queues a frame; `flush` sends it.
@@ -85,6 +90,7 @@ private:
   owner* owner_;
   std::shared_ptr<core::tls_context> trust_;
   speech speech_;
+  size_t max_frame_bytes_;
   std::unique_ptr<core::tls> tls_; ///< Once it is known with whom.
   std::unique_ptr<core::websocket_client> websocket_;
   bool begun_ = false;      ///< The owner was told that it is connected.

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/ask.hpp"
 
 #include "schema/admin/admin_scope.hpp"
+#include "schema/limits/requests.hpp"
 #include "tools/client/connection.hpp"
 #include "tools/client/secret_file.hpp"
 
@@ -40,6 +41,7 @@ public:
   conversation(const options& how, std::string_view key) : how_(how), key_(key) {
     owner& self = *this;
     connection_ = std::make_shared<client::connection>(context_, self, how_.trust);
+    connection_->accept_frames_up_to(limits::session_queue_bytes);
     connection_->open(how_.node);
   }
 
