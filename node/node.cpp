@@ -48,15 +48,22 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr size_t history_readers = 2;
+/// Reads are up to half of the work when many apps start.
+size_t readers_of(const machine& on) {
+  return std::clamp<size_t>(on.cores / 2, 2, limits::history_readers);
+}
 
-/// Sockets and sessions are a quarter of a node's work (docs/decisions/0017-io-threads.md): with
-/// one I/O thread for so many cores it is not the first to be busy.
-constexpr size_t cores_per_io_thread = 4;
-
+/// With two cores, a second loop only competes with the journal (docs/decisions/0096-all-cores.md).
 size_t io_threads_of(const node_options& options, const machine& on) {
-  auto wanted = options.io_threads != 0 ? options.io_threads : on.cores / cores_per_io_thread;
-  return std::clamp<size_t>(wanted, 1, limits::io_threads);
+  auto usual = on.cores <= 2 ? 1 : on.cores;
+  return std::min(options.io_threads != 0 ? options.io_threads : usual, limits::io_threads);
+}
+
+/// The node's own share of files covers one I/O thread.
+size_t connections_of(const node_options& options, const machine& on) {
+  auto files = share_files(on.files).connections;
+  auto of_threads = limits::io_thread_files * (io_threads_of(options, on) - 1);
+  return std::min(options.connections, files - std::min(of_threads, files / 2));
 }
 
 /// As clients on other machines may know this one; localhost if it has no name.
@@ -170,7 +177,7 @@ status node::open(node_options options) {
   dir_->notices = options.notices;
   dir_->sealing = options.sealed;
   dir_->logins = options.logins;
-  dir_->connections_max = std::min(options.connections, share_files(machine_.files).connections);
+  dir_->connections_max = connections_of(options, machine_);
   dir_->address_limits.rule({options.connections_per_address, options.limit_loopback});
   if (options.user_rate != 0)
     dir_->user_rates.rule({std::chrono::microseconds{1s} / options.user_rate,
@@ -339,7 +346,7 @@ void node::spawn_engine(const node_options& options) {
   dir_->journal = system.spawn<caf::detached>(journal, dir_, disk_, epoch_,
                                               alone ? store::space::free : store::space::reserve);
   dir_->journals.fill(dir_->journal);
-  for (size_t i = 0; i < history_readers; ++i)
+  for (size_t i = 0; i < readers_of(machine_); ++i)
     dir_->history.push_back(system.spawn<caf::detached>(history, disk_));
   for (size_t i = 0; i < options.hashers; ++i)
     dir_->hashers.push_back(system.spawn<caf::detached>(hasher, dir_));

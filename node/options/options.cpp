@@ -377,7 +377,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->capture_default_str();
   app
     .add_option("--io-threads", out.io_threads,
-                "Threads that serve clients; 0: one for every four cores")
+                "Threads that serve clients; 0: one per core, but one on two cores")
     ->check(CLI::Range(0, static_cast<int>(limits::io_threads)))
     ->capture_default_str();
   app.add_option("--workers", out.workers, "Scheduler threads; 0: one per core")

@@ -72,6 +72,12 @@ inline constexpr size_t connections_per_address = 1000;
 /// Threads that serve clients. Their index is four bits of every session's id.
 inline constexpr size_t io_threads = 16;
 
+/// File descriptors that each of them needs besides its connections.
+inline constexpr size_t io_thread_files = 12;
+
+/// Threads that read the store: one for every two cores, at least two, and at most this many.
+inline constexpr size_t history_readers = 16;
+
 /// Addresses, and users, whose rates are remembered before those that count no more
 /// are looked for: some 100 bytes each.
 inline constexpr size_t visitors_remembered = 4096;
