@@ -46,6 +46,7 @@ find_package(prometheus-cpp REQUIRED)
 pkg_check_modules(HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
 pkg_check_modules(ICU REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
 pkg_check_modules(ISAL REQUIRED IMPORTED_TARGET libisal)
+pkg_check_modules(URING REQUIRED IMPORTED_TARGET liburing)
 # The next version frees other things in the same calls; see docs/decisions/0006.
 pkg_check_modules(RAFT raft=0.22.1)
 if(NOT RAFT_FOUND)

@@ -73,9 +73,11 @@ target_link_libraries(parley_replica PUBLIC parley_shard parley_objects)
 
 # The actors that carry them.
 parley_library(parley_actors)
-parley_unit(parley_actors engine chat/*.cpp cluster/*.cpp io/*.cpp threads/*.cpp)
+parley_unit(parley_actors engine chat/*.cpp cluster/*.cpp io/*.cpp threads/*.cpp
+  EXCEPT socket_batch)
+parley_unit(parley_actors sockets io/socket_batch.cpp) # liburing defines many macros.
 parley_unit(parley_actors services admin/*.cpp push/*.cpp storage/*.cpp webhooks/*.cpp
   EXCEPT "(http|push)_client")
 target_link_libraries(parley_actors
   PUBLIC parley_core parley_tls parley_previews parley_push parley_replica CAF::io spdlog::spdlog
-  PRIVATE parley_jwt PkgConfig::SODIUM)
+  PRIVATE parley_jwt PkgConfig::SODIUM PkgConfig::URING)

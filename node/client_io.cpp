@@ -60,6 +60,14 @@ void client_io::start(directory_ptr dir, scheduler& engine) {
   }
 }
 
+bool client_io::use_io_uring() {
+  if (!socket_batch::can_use_io_uring())
+    return false;
+  for (auto& x : threads_)
+    x->brokers.loop().use_io_uring();
+  return true;
+}
+
 void client_io::serve_tls(const std::shared_ptr<core::tls_context>& certificate) {
   dir_->certificate = std::make_shared<const std::string>(certificate->digest());
   for (size_t i = 0; i < threads_.size(); ++i)

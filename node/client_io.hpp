@@ -42,6 +42,9 @@ public:
   /// the actors of `engine`, which outlives them.
   void start(directory_ptr dir, scheduler& engine);
 
+  /// Makes all threads batch their socket calls. Returns false if io_uring is not available.
+  bool use_io_uring();
+
   /// Clients must speak TLS with this certificate from now on; first before
   /// accept(). Any thread may call it.
   void serve_tls(const std::shared_ptr<core::tls_context>& certificate);

@@ -351,6 +351,7 @@ void node::spawn_engine(const node_options& options) {
   for (size_t i = 0; i < options.hashers; ++i)
     dir_->hashers.push_back(system.spawn<caf::detached>(hasher, dir_));
   clients_.start(dir_, engine_->actors());
+  uses_io_uring_ = !options.no_io_uring && clients_.use_io_uring();
   for (size_t i = 0; i < shard_count; ++i)
     dir_->shards[i] = system.spawn(shard, shard_id{static_cast<uint8_t>(i)}, dir_);
 }

@@ -60,6 +60,10 @@ public:
     return clients_.proxy_port();
   }
 
+  bool uses_io_uring() const noexcept {
+    return uses_io_uring_;
+  }
+
   /// The port of the admin endpoint; 0 if there is none.
   uint16_t admin_port() const noexcept {
     return admin_port_;
@@ -185,6 +189,7 @@ private:
   std::chrono::days audit_for_{};
   std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
   uint64_t epoch_ = 0;                          ///< How often this store was started.
+  bool uses_io_uring_ = false;
   uint16_t admin_port_ = 0;
 };
 

@@ -144,7 +144,8 @@ int run_parleyd(int argc, char** argv) {
     print_addresses(*node, options);
   else if (auto prepared = prepare_for_developer(*node, options); !prepared.ok())
     give_up(prepared);
-  log::info("event=started port={} data-dir={}", node->port(), options.data_dir.string());
+  log::info("event=started port={} data-dir={} sockets={}", node->port(), options.data_dir.string(),
+            node->uses_io_uring() ? "io_uring" : "plain");
   // DO NOT CHANGE: an upgrade of the package restarts only a node that is "on its own".
   notify_service_manager(options.clustered() ? "READY=1\nSTATUS=in a cluster"
                                              : "READY=1\nSTATUS=on its own");

@@ -85,6 +85,21 @@ public:
     stream_.passivate();
   }
 
+  socket_batch::transfer begin_read(std::span<char> buffer) const {
+    return {stream_.fd(), buffer.first(std::min(buffer.size(), stream_.at_most()))};
+  }
+
+  void end_read(const socket_batch::transfer& x) {
+    if (x.result > 0) {
+      loop_.spoken_ |= ++reads_ > reads_of_login;
+      if (!take({x.bytes.data(), static_cast<size_t>(x.result)}))
+        stream_.passivate();
+    } else if (x.result != -EAGAIN && x.result != -EINTR) {
+      stream_.passivate();
+      loop_.ended_.push_back(caf::intrusive_ptr<connection>{this});
+    }
+  }
+
   // -- writing
 
   std::vector<char>& wr_buf() override {
@@ -97,6 +112,16 @@ public:
         loop_.slow_output_.add(caf::intrusive_ptr<connection>{this}, loop_.turned_at_);
       return;
     }
+    write();
+  }
+
+  bool has_slow_output() const noexcept {
+    return has_slow_output_ && !detached();
+  }
+
+  /// Writes by the end of this round.
+  void write() {
+    has_slow_output_ = false;
     if (std::exchange(flushed_, true))
       return;
     loop_.flushed_.push_back(caf::intrusive_ptr<connection>{this});
@@ -104,26 +129,45 @@ public:
       loop_.write_oldest();
   }
 
-  bool has_slow_output() const noexcept {
-    return has_slow_output_ && !detached();
+  bool is_flushed() const noexcept {
+    return flushed_;
   }
 
-  void write() {
+  /// Has no bytes while CAF waits to write earlier ones.
+  socket_batch::transfer begin_write() {
     flushed_ = has_slow_output_ = false;
-    if (tls_ && !stream_.writing())
+    if (stream_.writing())
+      return {};
+    if (tls_)
       seal();
-    stream_.write_through();
+    return {stream_.fd(), stream_.wr_buf()};
   }
 
-  void data_transferred(caf::execution_unit* where, size_t written, size_t remaining) override {
-    if (!tls_)
-      scribe::data_transferred(where, written, remaining);
-    else if (remaining == 0 && !plain_.empty())
+  /// Leaves the rest to CAF, which waits for the socket and reports errors.
+  void end_write(ssize_t sent) {
+    auto& out = stream_.wr_buf();
+    out.erase(out.begin(), out.begin() + std::max<ssize_t>(sent, 0));
+    if (out.empty())
+      std::vector<char>{}.swap(out);
+    stream_.flush(this);
+  }
+
+  void write_now() {
+    auto x = begin_write();
+    if (x.bytes.empty())
+      return;
+    loop_.sockets_.send({&x, 1});
+    end_write(x.result);
+  }
+
+  /// Only under TLS: CAF has written what the socket did not take at once.
+  void data_transferred(caf::execution_unit*, size_t, size_t remaining) override {
+    if (remaining == 0 && !plain_.empty())
       flush();
   }
 
-  void ack_writes(bool enable) override {
-    stream_.ack_writes(enable || tls_);
+  void ack_writes(bool) override {
+    // No broker asks for that.
   }
 
   void graceful_shutdown() override {
@@ -131,7 +175,7 @@ public:
       seal(); // Also behind what the socket has not taken yet.
       tls_->end(stream_.wr_buf());
     }
-    write();
+    write_now();
     stream_.graceful_shutdown();
     detach(&loop_, false);
   }
@@ -168,7 +212,7 @@ private:
 
     void handle_event(net::operation what) override {
       if (what == net::operation::read && at_most_ != 0)
-        read();
+        owner_.loop_.readable_.emplace_back(&owner_);
       else
         stream_impl::handle_event(what);
     }
@@ -177,42 +221,16 @@ private:
       return state_.writing;
     }
 
-    void write_through() {
-      auto& out = wr_buf();
-      if (!state_.writing && !out.empty()) {
-        auto sent = ::send(fd(), out.data(), out.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
-        if (sent > 0) {
-          out.erase(out.begin(), out.begin() + sent);
-          if (state_.ack_writes)
-            owner_.data_transferred(&owner_.loop_, static_cast<size_t>(sent), out.size());
-        }
-        if (out.empty())
-          std::vector<char>{}.swap(out);
-      }
-      flush(&owner_); // What is left, or why.
+    size_t at_most() const noexcept {
+      return at_most_;
     }
 
   private:
-    void read() {
-      caf::intrusive_ptr<connection> alive{&owner_};
-      auto& arrived = owner_.loop_.arrived_;
-      auto count = ::recv(fd(), arrived.data(), std::min(at_most_, arrived.size()), MSG_DONTWAIT);
-      ++owner_.loop_.reads_;
-      owner_.loop_.spoken_ |= count > 0 && ++reads_ > reads_of_login;
-      if (count > 0 && !owner_.take({arrived.data(), static_cast<size_t>(count)}))
-        passivate();
-      if (count == 0 || (count < 0 && errno != EAGAIN && errno != EINTR)) {
-        passivate();
-        owner_.loop_.ended_.push_back(alive);
-      }
-    }
-
-    static constexpr size_t reads_of_login = 3;
-
     connection& owner_;
     size_t at_most_ = 0;
-    size_t reads_ = 0;
   };
+
+  static constexpr size_t reads_of_login = 3;
 
   /// False if there is no more to read.
   bool take(std::string_view bytes) {
@@ -231,7 +249,7 @@ private:
     if (!whole && !detached()) {
       if (!tls_->ready())
         refuse(bytes);
-      write();
+      write_now();
       loop_.ended_.push_back(caf::intrusive_ptr<connection>{this});
     }
     return whole && wants_more;
@@ -280,6 +298,7 @@ private:
   std::vector<char> plain_;
   std::vector<char> unread_; ///< Less than the broker wants.
   size_t exactly_ = 0;       ///< What it wants; 0: whatever comes.
+  size_t reads_ = 0;
   bool launched_ = false;
   bool flushed_ = false;
   bool has_slow_output_ = false;
@@ -451,11 +470,18 @@ void multiplexer::run_actors_of(scheduler& engine) {
   post([this, &engine] { runner_ = std::make_unique<loop_runner>(*this, engine); });
 }
 
+void multiplexer::use_io_uring() {
+  post([this] {
+    sockets_.use_io_uring();
+    arrived_.resize(limits::batch_read_bytes);
+  });
+}
+
 void multiplexer::run() {
   held_wakeups held;
   while (has_work()) {
-    reads_ = 0;
     poll_once(may_block());
+    read_all();
     greet_and_end_some();
     write_what_was_flushed();
     turned_at_ = std::chrono::steady_clock::now();
@@ -487,6 +513,25 @@ void multiplexer::exec_later(caf::resumable* job) {
   }
 }
 
+void multiplexer::read_all() {
+  reads_ = readable_.size();
+  if (readable_.empty())
+    return;
+  for (std::span rest{readable_}; !rest.empty();) {
+    auto count = std::min(rest.size(), sockets_.capacity());
+    auto share = arrived_.size() / count;
+    incoming_.clear();
+    for (size_t i = 0; i < count; ++i)
+      incoming_.push_back(rest[i]->begin_read(std::span{arrived_}.subspan(i * share, share)));
+    sockets_.receive(incoming_);
+    for (size_t i = 0; i < count; ++i)
+      rest[i]->end_read(incoming_[i]);
+    rest = rest.subspan(count);
+  }
+  handle_internal_events();
+  readable_.clear();
+}
+
 void multiplexer::greet_and_end_some() {
   if (came_.empty() && ended_.empty())
     return;
@@ -514,15 +559,26 @@ void multiplexer::greet_and_end_some() {
 void multiplexer::write_what_was_flushed() {
   if (flushed_.empty())
     return;
-  while (!flushed_.empty()) // Who hears that it is written may flush more.
+  while (!flushed_.empty())
     write_oldest();
   handle_internal_events(); // Who is to wait for what, before the loop sleeps.
 }
 
 void multiplexer::write_oldest() {
-  auto oldest = std::move(flushed_.front());
-  flushed_.pop_front();
-  oldest->write();
+  for (size_t i = 0; i < sockets_.capacity() && !flushed_.empty(); ++i, flushed_.pop_front()) {
+    auto& oldest = flushed_.front();
+    if (!oldest->is_flushed()) // It was written at once, and may be in the queue twice.
+      continue;
+    if (auto x = oldest->begin_write(); !x.bytes.empty()) {
+      outgoing_.push_back(x);
+      writers_.push_back(std::move(oldest));
+    }
+  }
+  sockets_.send(outgoing_);
+  for (size_t i = 0; i < writers_.size(); ++i)
+    writers_[i]->end_write(outgoing_[i].result);
+  outgoing_.clear();
+  writers_.clear();
 }
 
 void multiplexer::write_slow_output() {

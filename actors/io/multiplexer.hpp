@@ -3,6 +3,7 @@
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/net/tls.hpp"
 #include "actors/io/slow_output.hpp"
+#include "actors/io/socket_batch.hpp"
 
 #include <caf/io/network/default_multiplexer.hpp>
 
@@ -26,7 +27,7 @@ class scheduler;
 /// send(2), or earlier if others were flushed since; only what the socket does not
 /// take waits for it to be writable (CAF waits always, for four system calls and
 /// another round). Connections that read `at_most` share one buffer and read once for
-/// each event.
+/// each event. With io_uring, one system call serves many connections (socket_batch.hpp).
 ///
 /// Output of the slow lane gathers in its connections, and each round writes to a few of them. Any
 /// other output takes it along, so the order of a connection's bytes never changes.
@@ -59,6 +60,9 @@ public:
   /// thread. Any thread may call it, once.
   void run_actors_of(scheduler& engine);
 
+  /// From now on the loop batches its reads and writes. Any thread may call it, once.
+  void use_io_uring();
+
   /// Says whether the output that is flushed from now on is of the slow lane. Only the loop's
   /// thread calls it.
   void flush_slowly(bool yes) noexcept {
@@ -77,6 +81,7 @@ private:
 
   bool has_work() const;
   bool may_block();
+  void read_all();
   void greet_and_end_some();
   void write_what_was_flushed();
   void write_oldest();
@@ -95,6 +100,12 @@ private:
   size_t reads_ = 0;                    ///< In this round.
   bool posted_ = false;                 ///< A broker is ready for the next round.
 
+  socket_batch sockets_;
+  std::vector<caf::intrusive_ptr<connection>> readable_; ///< In this round.
+  std::vector<socket_batch::transfer> incoming_;
+  std::vector<socket_batch::transfer> outgoing_;
+  std::vector<caf::intrusive_ptr<connection>> writers_; ///< One for each of `outgoing_`.
+
   bool flushes_slowly_ = false;
   slow_output<caf::intrusive_ptr<connection>> slow_output_;
   std::chrono::steady_clock::time_point turned_at_{}; ///< When the runner's last turn began.
@@ -106,7 +117,7 @@ private:
   std::chrono::steady_clock::time_point change_at_{};
   std::chrono::steady_clock::time_point quiet_at_{}; ///< Unless somebody speaks before.
   bool spoken_ = false;       ///< Somebody did who has been here for longer than a login.
-  std::vector<char> arrived_; ///< Room for one read.
+  std::vector<char> arrived_; ///< The buffer for one batch of reads.
   std::vector<char> burst_;   ///< What was read, for its reader.
 };
 

@@ -380,6 +380,8 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
                 "Threads that serve clients; 0: one per core, but one on two cores")
     ->check(CLI::Range(0, static_cast<int>(limits::io_threads)))
     ->capture_default_str();
+  app.add_flag("--no-io-uring", out.no_io_uring,
+               "Uses plain socket calls even where io_uring is available");
   app.add_option("--workers", out.workers, "Scheduler threads; 0: one per core")
     ->check(CLI::Range(0, 1024))
     ->capture_default_str();

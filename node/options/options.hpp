@@ -137,7 +137,8 @@ struct node_options {
   bool limit_loopback = false;                ///< Whether this machine is bounded as well.
   unsigned user_rate = limits::user_requests; ///< Requests of a user in a second; 0: any.
 
-  size_t io_threads = 0;              ///< That serve clients; 0: by the number of cores.
+  size_t io_threads = 0; ///< That serve clients; 0: by the number of cores.
+  bool no_io_uring = false;
   size_t workers = 0;                 ///< Scheduler threads; 0: one per core.
   size_t hashers = 1;                 ///< Threads for passwords; each needs 19 MiB.
   std::filesystem::path data_key;     ///< Encrypts the data directory, if there is one.

@@ -29,6 +29,11 @@ inline constexpr auto quiet_after = 100ms;
 /// next ones' memory.
 inline constexpr size_t connections_flushed = 32;
 
+/// Sockets that one system call reads or writes with io_uring.
+inline constexpr size_t sockets_per_batch = 32;
+/// The sockets of one such read share a buffer of this size.
+inline constexpr size_t batch_read_bytes = 256 << 10;
+
 /// A thread runs actors for so long before it wakes other threads and looks at its sockets.
 inline constexpr auto scheduler_turn = 1ms;
 /// So much of each turn belongs to the slow lane, if actors wait there.

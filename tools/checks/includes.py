@@ -114,6 +114,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/(storage/\w+|cluster/replica|directory|spawn)\.[ch]pp", {"persistence"}),
     # AES and SHA-256 by the processor's own instructions.
     (r"persistence/(disk_cipher|files/file_completion)\.cpp", {"openssl"}),
+    (r"actors/io/socket_batch\.cpp", {"uring"}),
     (r"actors/chat/hasher\.cpp", {"sodium"}),  # Argon2id in a pool of its own.
     # Escaping is there.
     (r"actors/log\.hpp|node/log/\w+\.[ch]pp", {"spdlog"}),
@@ -134,6 +135,7 @@ LIBRARIES = {
     "rocksdb": r"rocksdb/",
     "capnp": r"capnp/|kj/",
     "sodium": r"sodium",
+    "uring": r"liburing\.h",
     "isal": r"isa-l/",
     "simdjson": r"simdjson\.h",
     "zlib": r"zlib\.h",
@@ -173,7 +175,8 @@ def library_of(header: str) -> str | None:
 def is_actor_header(header: str, files: Container[str]) -> bool:
     return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
             and not header.startswith(("actors/webhooks/http_client", "actors/push/push_client",
-                                       "actors/previews/preview_client", "actors/io/multiplexer"))
+                                       "actors/previews/preview_client", "actors/io/multiplexer",
+                                       "actors/io/socket_batch"))
             and header.replace(".hpp", ".cpp") in files)
 
 

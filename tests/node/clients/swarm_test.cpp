@@ -286,6 +286,16 @@ BOOST_AUTO_TEST_CASE(several_io_threads_lose_nothing_to_a_node_that_is_killed) {
   BOOST_TEST(x.count("delivered") > 1000u);
 }
 
+BOOST_AUTO_TEST_CASE(plain_socket_calls_lose_nothing_to_a_node_that_is_killed) {
+  node.kill();
+  node.start({"--no-io-uring"});
+  wait_until("the log names them",
+             [&] { return node.log().find("sockets=plain") != std::string::npos; });
+  auto x = run_and_kill("mixed", 4, 1, {"--users", "48", "--room-size", "12", "--rate", "500"});
+  BOOST_TEST(x.clean(), x.words);
+  BOOST_TEST(x.count("delivered") > 1000u);
+}
+
 BOOST_AUTO_TEST_CASE(full_rooms_lose_nothing_to_a_node_with_one_core_that_is_killed) {
   one_core for_all_that_start;
   node.kill();
