@@ -337,8 +337,12 @@ void webhook_places::write_soon() {
 
 /// A tick before the time of the write, as when the clock was moved, writes as well.
 void webhook_places::tick(room_log& log) {
-  if (write_at_ != never)
-    log.append_apart([this, &log] { put(log.rows()); });
+  if (write_at_ != never) {
+    log.flush(); // That append may add places.
+    effect row;
+    put(row);
+    log.append_lazily(std::move(row));
+  }
   if (room_.now.steady >= lease_ends_at_)
     announce_all(log);
 }
