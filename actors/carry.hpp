@@ -83,6 +83,9 @@ inline void send_everybody_away(directory& from, const std::vector<listener_acto
     caf::anon_send(from.controller, drain{});
 }
 
+/// Sends to a journal or replica, but does not wake the journal's thread (storage/journal.cpp).
+void send_lazy_append(const journal_actor& to, append&& what);
+
 namespace detail {
 
 /// Sends so that the receiver runs on the workers of its own actor system: those
@@ -134,7 +137,7 @@ template <class Self>
 void carry(Self* self, directory& to, writer_id as, actions&& what) {
   for (auto& x : what.appends)
     if (auto& journal = to.journals[x.group.value]; x.lazy)
-      caf::anon_send(journal, std::move(x));
+      send_lazy_append(journal, std::move(x));
     else
       detail::send_home(self, journal, std::move(x));
   for (auto& x : what.loads)

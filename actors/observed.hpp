@@ -114,6 +114,11 @@ public:
     scheduled<Base>::enqueue(std::move(what), how);
   }
 
+  void enqueue_deferred(caf::mailbox_element_ptr what) {
+    count_received();
+    scheduled<Base>::enqueue_deferred(std::move(what));
+  }
+
   caf::invoke_message_result consume(caf::mailbox_element& x) override {
     count_handled();
     return scheduled<Base>::consume(x);

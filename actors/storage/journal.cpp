@@ -1,6 +1,7 @@
 #include "actors/storage/journal.hpp"
 
 #include "actors/actor_info.hpp"
+#include "actors/carry.hpp"
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/trace.hpp"
 #include "schema/limits/engine.hpp"
@@ -178,6 +179,16 @@ unsigned journal_watch::look(const journal_actor& x) {
   still_ = moved ? 0 : still_ + 1;
   caf::anon_send(x, caf::unit); // So that something waits if it hangs.
   return still_;
+}
+
+/// At the latest, journal_watch wakes the thread after a second.
+void send_lazy_append(const journal_actor& to, append&& what) {
+  using journal_type = std::remove_pointer_t<self_of<journal_actor, journal_state>>;
+  auto receiver = caf::actor_cast<caf::abstract_actor*>(to);
+  if (receiver == nullptr || &typeid(*receiver) != &typeid(journal_type))
+    return caf::anon_send(to, std::move(what));
+  static_cast<journal_type*>(receiver)->enqueue_deferred(
+    caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(what)));
 }
 
 journal_actor::behavior_type journal(self_of<journal_actor, journal_state> self, directory_ptr dir,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/threads/deferred_wakeup.hpp"
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/threads/letters.hpp"
 #include "actors/threads/parking.hpp"
@@ -42,14 +43,25 @@ public:
   }
 
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* on) override {
-    auto is_ours = queue_ != nullptr || this->getf(Base::is_detached_flag);
-    if (is_ours && !what->mid.is_request())
+    auto is_detached = this->getf(Base::is_detached_flag);
+    if ((queue_ != nullptr || is_detached) && !what->mid.is_request())
       deliver(std::move(what), urgency::usual);
     else
       Base::enqueue(std::move(what), on);
+    if (is_detached && deferred_.claim())
+      wake(urgency::usual);
   }
 
-  /// For a message that is no request.
+  /// For a message that is no request. A detached actor sleeps on until its next other message.
+  void enqueue_deferred(caf::mailbox_element_ptr what) {
+    if (!this->getf(Base::is_detached_flag))
+      return enqueue(std::move(what), urgency::usual);
+    auto version = deferred_.version();
+    if (unblocks(std::move(what)) && !deferred_.try_defer(version))
+      wake(urgency::usual);
+  }
+
+  /// For a message that is no request, to an actor that is not detached.
   void enqueue(caf::mailbox_element_ptr what, urgency how) {
     if (queue_ != nullptr)
       deliver(std::move(what), how);
@@ -114,9 +126,13 @@ private:
     return caf::resumable::resume_later;
   }
 
+  bool unblocks(caf::mailbox_element_ptr what) {
+    return this->mailbox().push_back(std::move(what))
+           == caf::intrusive::inbox_result::unblocked_reader;
+  }
+
   void deliver(caf::mailbox_element_ptr what, urgency how) {
-    if (this->mailbox().push_back(std::move(what))
-        == caf::intrusive::inbox_result::unblocked_reader)
+    if (unblocks(std::move(what)))
       wake(how);
     else if (how == urgency::high)
       queue_->hurry(this, slow_place_);
@@ -140,6 +156,7 @@ private:
   letter_opener open_letter_ = nullptr;
   run_queue::slow_place slow_place_;
   parking parking_;
+  deferred_wakeup deferred_;
   std::atomic<bool> uses_slow_lane_{false};
 };
 
