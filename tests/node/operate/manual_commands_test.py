@@ -13,7 +13,7 @@ Each page has a network of its own with nothing but loopback, so its ports are f
 root lead into the page's directory, and a time such as 2026-12-29T06:00Z is the present.
 
 A feature page is one that links to the "common setup" in docs/build/examples.md. That setup runs
-first, and then only the page's lines that begin with `$ `.
+first, and then only the page's lines that begin with `$ `. manual_sites.py mocks the other hosts.
 
 Arguments such as `operate/backups` choose pages.
 """
@@ -33,6 +33,7 @@ import tempfile
 import textwrap
 
 from http_node import BIN, PATIENCE
+from manual_sites import start_sites
 from s3_stores import Double
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -43,9 +44,12 @@ BLOCK = re.compile(r"""(?:^<!--\ (?P<note>.*)\ -->\n\n)?
                          |^(?P<indented>(?:\ {4}.*\n)+))""", re.MULTILINE | re.VERBOSE)
 FROM_THE_ROOT = re.compile(r"""(?<=[\s=>"'])/(?!dev/)(?=[a-z])""")
 MOMENT = re.compile(r"\d{4}-\d\d-\d\dT[\d:]+Z")
-HOSTS = "127.0.0.1 localhost s3.example.org chat.example.org\n127.0.0.2 chat2.example.org\n"
+HOSTS = """127.0.0.1 localhost s3.example.org chat.example.org
+127.0.0.2 chat2.example.org
+127.0.0.9 id.example.org shop.example.org api.push.apple.com
+"""
 CERTIFICATE = ("openssl req -x509 -newkey ed25519 -nodes -subj /CN=scene -keyout chat.key"
-               " -out chat.pem -addext subjectAltName=DNS:*.example.org")
+               " -out chat.pem -addext subjectAltName=DNS:*.example.org,DNS:api.push.apple.com")
 UNSHARE = ["unshare", "--map-root-user", "--net", "--mount"]
 
 
@@ -113,6 +117,8 @@ def run_in_namespaces(name):
         subprocess.run(command.split(), check=True, capture_output=True)
     if "s3" in script:
         start_s3()
+    if is_feature_page(MANUAL / f"{name}.md"):
+        start_sites()
     shell = subprocess.Popen(
         ["bash", "-c", f"source '{HERE}/manual_scene.sh'\n{script}"], stdin=subprocess.DEVNULL,
         env={"PATH": os.environ["PATH"], "HOME": os.getcwd()}, start_new_session=True)

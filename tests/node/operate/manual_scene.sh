@@ -62,6 +62,27 @@ new_key() { # FILE
   (umask 077 && openssl rand -hex 32 >"$1")
 }
 
+# Writes the key files that Apple and Google would issue.
+push_keys() {
+  openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out AuthKey_KEY4567890.p8
+  openssl genpkey -quiet -algorithm RSA | jq -Rs '{type: "service_account", project_id: "chat-1",
+    private_key_id: "1", private_key: ., client_email: "push@example.org",
+    token_uri: "https://id.example.org/token"}' >service-account.json
+}
+
+# Succeeds if a message has a link preview. A node fetches a link only once, which can time out on
+# a busy machine, so this resends the last text after each failed fetch.
+has_preview() { # CONVERSATION-URL
+  local failed
+  ada "$1/messages" >history.json || return
+  jq -e '.messages[].annotations[]?' history.json && return
+  failed=$(curl -s http://127.0.0.1:7712/metrics | awk '/^parley_link_previews_total.*"failed"/ {print $2}')
+  if ((failed > ${resent_links:-0})); then
+    ada "$1/messages" -d "$(jq '.messages | max_by(.seq) | {text}' history.json)" && resent_links=$failed
+  fi
+  return 1
+}
+
 # Replaces all nodes by an empty cluster in node1, node2 and node3, at 127.0.0.1, .2 and .3.
 # parley-data is node1. Node 2 is chat2.example.org, and has TLS for operators.
 three_nodes() {
