@@ -161,6 +161,15 @@ class Manual(unittest.TestCase):
         pages = {f"{x.parent.name}/{x.name}" for x in PAGES if x.parents[1] == contents.parent}
         self.assert_none([(contents, x) for x in pages - set(links_in(contents))])
 
+    def test_feature_pages_end_with_limits_and_errors(self) -> None:
+        contents = ROOT / "docs/README.md"
+        sections = contents.read_text().split("## Users and access")[1].split("## SDKs and UI")[0]
+        backend = ("services", "webhooks", "moderation", "before-send", "gdpr")
+        pages = [*LINK.findall(sections), *(f"build/{x}.md" for x in backend)]
+        headings = {x: re.findall(r"(?m)^## (.*)", (contents.parent / x).read_text())
+                    for x in pages}
+        self.assert_none([(contents, x) for x in pages if headings[x][-2:] != ["Limits", "Errors"]])
+
     def test_descriptions_of_the_api_name_their_subject_and_end_with_a_full_stop(self) -> None:
         document = ROOT / "docs/reference/openapi.json"
         texts = list(descriptions_in(json.loads(document.read_text())))
