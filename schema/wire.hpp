@@ -1624,7 +1624,7 @@ inline constexpr std::string_view feature_sealed = "sealed";
 /// A node that names this one also lets users seal conversations that are not sealed yet.
 inline constexpr std::string_view feature_sealing = "sealing";
 
-/// A node that names this one has what docs/build/messages.md describes.
+/// A node that names this one has the features that docs/build/protocol.md lists for it.
 inline constexpr std::string_view feature_rich = "rich";
 
 /// A node that names this one takes push tokens, if its operator has added an app.
@@ -1643,7 +1643,7 @@ inline constexpr std::string_view feature_policy = "policy";
 /// A node that names this one tells what has changed in a conversation list since a cursor.
 inline constexpr std::string_view feature_changes = "changes";
 
-/// A node that names this one has what docs/build/additions.md and queries.md describe.
+/// A node that names this one has the features that docs/build/protocol.md lists for it.
 inline constexpr std::string_view feature_additions = "additions";
 
 struct session {

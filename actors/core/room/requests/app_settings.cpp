@@ -53,7 +53,7 @@ void set_sealable(room_state& room, room_log& log, const waiting_request& x, boo
 } // namespace
 
 void refuse_data(const waiting_request& x, room_log& log, size_t most) {
-  log.refuse(x, ec::too_large, "at most " + std::to_string(most) + " bytes in 'data'");
+  log.refuse(x, over(most, "bytes in 'data'"));
 }
 
 complaint check_app_role(const room_type* type, std::string_view role) {

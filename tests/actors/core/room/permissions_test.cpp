@@ -36,8 +36,8 @@ BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_the_table) {
 
 BOOST_AUTO_TEST_CASE(the_page_for_clients_shows_every_request) {
   std::ifstream in{DOCS "/build/protocol.md"};
-  constexpr std::string_view begins[] = {"| anyone |", "| who is not logged in |",
-                                         "| who is logged in |", "| who is in the conversation |",
+  constexpr std::string_view begins[] = {"| anyone |", "| anonymous clients |",
+                                         "| logged-in users |", "| members of the conversation |",
                                          "| services |"};
   std::vector<std::string> lines;
   for (std::string line; std::getline(in, line);)
