@@ -1,12 +1,12 @@
-"""The workloads of apps.py. Each gets a node that has not started, and returns its figures."""
+"""The workloads of apps.py. Each starts the nodes of one build, and returns its figures."""
 import asyncio
 import contextlib
 import itertools
 import json
 import pathlib
 import random
-import re
 import secrets
+import signal
 import ssl
 import string
 import subprocess
@@ -16,7 +16,9 @@ import urllib.request
 from collections.abc import AsyncIterator
 from typing import Any, NamedTuple
 
+import nodes
 from nodes import Node
+from paired import Side
 from programs import built
 from push import Provider, for_each
 from webhooks import Judge, add_webhook
@@ -31,6 +33,7 @@ WARM_STARTS = 240
 PAGE_ROWS = 50
 PAGE_MESSAGES = 30
 DEFERRED = 1.2  # Seconds in which a node does the work that it has put off, such as cursors.
+WARM_UP = 3  # Seconds of a swarm's load in which chats are created.
 IDLE_SHARE = 0.05  # A node that takes less of its core has no such work left.
 
 seeded = random.Random(1)
@@ -51,18 +54,19 @@ def text() -> str:
     return " ".join(seeded.choices(WORDS, cum_weights=WEIGHTS, k=50))[:128]
 
 
-def microseconds_of(node: Node) -> float:
-    """Returns the CPU time of all its threads, more exactly than the ticks in /proc."""
-    clock_of_process = (~node.process.pid << 3) | 2  # As clock_getcpuclockid(3) makes it.
-    return time.clock_gettime(clock_of_process) * 1e6
-
-
-def settled_microseconds_of(node: Node) -> float:
+def wait_until_idle(measured: Node | Side) -> None:
     while True:
-        before = microseconds_of(node)
+        before = measured.cpu_microseconds()
         time.sleep(DEFERRED)
-        if (after := microseconds_of(node)) - before < IDLE_SHARE * DEFERRED * 1e6:
-            return after
+        if measured.cpu_microseconds() - before < IDLE_SHARE * DEFERRED * 1e6:
+            return
+
+
+def settled_microseconds_of(side: Side) -> float:
+    """Returns when the nodes of all sides are idle."""
+    wait_until_idle(side)
+    side.wait_for_others()
+    return side.cpu_microseconds()
 
 
 def service_key(node: Node) -> str:
@@ -180,16 +184,17 @@ async def bytes_of_return(node: Node, name: str, token: str) -> int:
         return app.received
 
 
-def starts(node: Node, users: int, chats: int) -> Figures:
+def starts(side: Side, users: int, chats: int) -> Figures:
     def measure(rounds: int) -> float:
-        before = settled_microseconds_of(node)
+        before = settled_microseconds_of(side)
         for _ in range(rounds):
             asyncio.run(start_all(node, tokens))
-        return (settled_microseconds_of(node) - before) / rounds / users
+        return (settled_microseconds_of(side) - before) / rounds / users
+    node = side.add_node()
     node.start()
     tokens = add_users(node, users)
     asyncio.run(fill_chats(node, tokens, chats))
-    settled_microseconds_of(node)
+    settled_microseconds_of(side)
     node.end()
     node.start()
     return {"µs after a restart": measure(1), "µs warm": measure(WARM_STARTS // users),
@@ -200,23 +205,39 @@ def starts(node: Node, users: int, chats: int) -> Figures:
 # -- messages -----------------------------------------------------------------------------------
 
 
-def of_swarm(node: Node, size: Size, *options: str | int) -> Figures:
-    """Leaves out the first two seconds, in which chats are made."""
-    node.start()
-    command = [built("parley-swarm"), "--connect", f"ws://{node.clients}", "--service-token",
-               f"{node.data}/service.token", "--window", 1, "--seconds", size.seconds + 3, *options]
-    if has_changes(node):  # The libraries of earlier builds acknowledge at once.
+def of_swarm(side: Side, size: Size, *options: str | int, node_count: int = 1) -> Figures:
+    def reading() -> tuple[float, float]:
+        side.wait_for_others()
+        return side.deliveries(), side.cpu_microseconds()
+    cluster = [side.add_node() for _ in range(node_count)]
+    if node_count == 1:
+        cluster[0].start()
+    else:
+        nodes.found(cluster)
+        nodes.wait_for(cluster[0].is_led_as_wanted, "the leaders")
+    command = [built("parley-swarm"), "--connect", ",".join(f"ws://{x.clients}" for x in cluster),
+               "--service-token", f"{cluster[0].data}/service.token", "--window", 1,
+               "--seconds", size.seconds + 300, *options]  # A signal ends it sooner.
+    if has_changes(cluster[0]):  # The libraries of earlier builds acknowledge at once.
         command.append("--gather-acks")
     with subprocess.Popen(list(map(str, command)), stdout=subprocess.DEVNULL,
                           stderr=subprocess.PIPE, text=True) as swarm:
-        readings = [(microseconds_of(node), int(found[1])) for line in swarm.stderr or ()
-                    if (found := re.search(r" s load .* (\d+) delivered/s", line))][1:]
-    if swarm.returncode != 0 or len(readings) < 2:
+        try:
+            next((x for x in swarm.stderr or () if " s load " in x), None)
+            time.sleep(WARM_UP)
+            before = reading()
+            time.sleep(size.seconds)
+            after = reading()
+            side.wait_for_others()
+        finally:
+            swarm.send_signal(signal.SIGUSR1)
+            swarm.communicate()
+    if swarm.returncode != 0 or after[0] == before[0]:
         sys.exit(f"the swarm has failed with {' '.join(map(str, options))}")
-    return {"µs": (readings[-1][0] - readings[0][0]) / sum(x for _, x in readings[1:])}
+    return {"µs": (after[1] - before[1]) / (after[0] - before[0])}
 
 
-def backend_sends(node: Node, size: Size) -> Figures:
+def backend_sends(side: Side, size: Size) -> Figures:
     def send(count: int) -> None:
         for_each(node, count * list(tokens), lambda ask, x: ask(
             "POST", f"conversations/@{x}/messages", {"text": text()}, key))
@@ -224,16 +245,17 @@ def backend_sends(node: Node, size: Size) -> Figures:
     async def measure() -> float:
         async with logged_in(node, tokens) as apps:
             for count in 1, 2 * size.seconds:  # The first round makes the chats.
-                before = settled_microseconds_of(node)
+                before = settled_microseconds_of(side)
                 await asyncio.gather(asyncio.to_thread(send, count),
                                      *(x.receive(count) for x in apps))
-            return (settled_microseconds_of(node) - before) / count / len(apps)
+            return (settled_microseconds_of(side) - before) / count / len(apps)
+    node = side.add_node()
     node.start()
     key, tokens = service_key(node), add_users(node, size.online // 10)
     return {"µs": asyncio.run(measure())}
 
 
-def with_everything(node: Node, size: Size) -> Figures:
+def with_everything(side: Side, size: Size) -> Figures:
     """Each device has a push token, and reads a message before its notification is due."""
     async def talk(writer: App, name: str, reader: App, count: int) -> None:
         for i in range(count):
@@ -246,11 +268,12 @@ def with_everything(node: Node, size: Size) -> Figures:
         async with logged_in(node, tokens, tls) as apps:
             pairs = list(zip(apps[::2], list(tokens)[1::2], apps[1::2]))
             for count in 1, size.seconds:  # The first round makes the chats.
-                before = settled_microseconds_of(node)
+                before = settled_microseconds_of(side)
                 await asyncio.gather(*(talk(*x, count) for x in pairs))
             if receiver.verdict((1 + count) * len(pairs))["lost"]:
                 sys.exit("the webhook has missed events")
-            return (settled_microseconds_of(node) - before) / count / len(pairs)
+            return (settled_microseconds_of(side) - before) / count / len(pairs)
+    node = side.add_node()
     provider, receiver = Provider(node.directory), Judge()
     receiver.serve()
     node.start()

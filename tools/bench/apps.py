@@ -2,21 +2,21 @@
 """Measures the node's CPU time for the traffic of apps: starts, and messages in JSON.
 
     tools/bench/apps.py                          all workloads, some minutes
-    tools/bench/apps.py --against OTHER/bin      in turns with another parleyd and parleyctl
+    tools/bench/apps.py --against OTHER/bin      at the same time as another build
+    tools/bench/apps.py --against build/bin --option=--no-io-uring     the effect of an option
     tools/bench/apps.py --only start --runs 5
 
-Each run has a fresh node on the first core, and its clients on the last. Figures are medians, and
+Each run has fresh nodes on the first core, and their clients on the last. Figures are medians, and
 a ratio is the median of the runs' ratios. docs/internals/performance.md describes the workloads.
 """
 import argparse
 import os
 import resource
 import statistics
-import tempfile
 from collections.abc import Callable
 
 import packages
-from nodes import Node
+from paired import Build, Side, run_together
 from programs import built
 
 packages.install(["python3-websockets"])
@@ -25,26 +25,22 @@ from app_loads import Figures, Size, backend_sends, of_swarm, starts, with_every
 
 CORES = sorted(os.sched_getaffinity(0))
 QUICK = Size(online=20, members=10, starters=6, many_chats=60, seconds=1)
-WORKLOADS: dict[str, Callable[[Node, Size], Figures]] = {
-    "start": lambda node, x: starts(node, x.starters, 50),
-    "start-many": lambda node, x: starts(node, x.starters // 3, x.many_chats),
-    "capnp": lambda node, x: of_swarm(node, x, "--users", x.online),
-    "json": lambda node, x: of_swarm(node, x, "--users", x.online, "--in-json"),
-    "paced": lambda node, x: of_swarm(node, x, "--users", x.members, "--in-json", "--rate", 1000),
-    "room": lambda node, x: of_swarm(node, x, "--scenario", "rooms", "--users", x.members,
+WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
+    "start": lambda side, x: starts(side, x.starters, 50),
+    "start-many": lambda side, x: starts(side, x.starters // 3, x.many_chats),
+    "capnp": lambda side, x: of_swarm(side, x, "--users", x.online),
+    "json": lambda side, x: of_swarm(side, x, "--users", x.online, "--in-json"),
+    "paced": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json", "--rate", 1000),
+    "room": lambda side, x: of_swarm(side, x, "--scenario", "rooms", "--users", x.members,
                                      "--room-size", x.members, "--publishers", 4, "--in-json"),
+    "cluster": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json", node_count=3),
     "backend": backend_sends,
     "everything": with_everything,
 }
 
 
-def measure(workload: str, size: Size, programs: str | None) -> Figures:
-    with tempfile.TemporaryDirectory(prefix="parley-bench-") as directory:
-        node = Node(directory, 1, programs, CORES[0])
-        try:
-            return WORKLOADS[workload](node, size)
-        finally:
-            node.kill()
+def measure(workload: str, size: Size, builds: list[Build]) -> list[Figures]:
+    return run_together(builds, CORES[0], lambda side: WORKLOADS[workload](side, size))
 
 
 def report(workload: str, runs: list[list[Figures]]) -> None:
@@ -54,7 +50,8 @@ def report(workload: str, runs: list[list[Figures]]) -> None:
         for of_build in zip(*runs):
             line += f"{statistics.median(x[name] for x in of_build):12,.1f}"
         if len(runs[0]) == 2:
-            line += f"{statistics.median(x[name] / y[name] for x, y in runs):8.2f}"
+            ratios = [x[name] / y[name] for x, y in runs]
+            line += f"{statistics.median(ratios):8.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
         print(line, flush=True)
 
 
@@ -63,6 +60,7 @@ def main() -> None:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", action="append", choices=WORKLOADS)
     parser.add_argument("--against", metavar="DIR")
+    parser.add_argument("--option", action="append", default=[], help="of this build's parleyd")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--quick", action="store_true", help="a trial with few users")
     args = parser.parse_args()
@@ -75,10 +73,10 @@ def main() -> None:
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     os.sched_setaffinity(0, CORES[-1:])
-    builds = [None, args.against] if args.against else [None]
+    builds = [Build(None, args.option)] + ([Build(args.against, [])] if args.against else [])
     print(f"{'this build':>44}" + (f"{'the other':>12}{'ratio':>8}" if args.against else ""))
     for workload in args.only or WORKLOADS:
-        report(workload, [[measure(workload, QUICK if args.quick else Size(), x) for x in builds]
+        report(workload, [measure(workload, QUICK if args.quick else Size(), builds)
                           for _ in range(args.runs)])
 
 

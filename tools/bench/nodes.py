@@ -36,6 +36,7 @@ class Node:
         self.data = os.path.join(directory, f"data{number}")
         self.clients, self.admin, self.peers = (f"127.0.0.1:{free_port()}" for _ in range(3))
         self.options: tuple[str, ...] = ()
+        self.fixed_options: list[str] = []  # For every start.
         self.started: subprocess.Popen[str] | None = None
 
     @property
@@ -50,7 +51,7 @@ class Node:
         with open(os.path.join(self.directory, f"log{self.number}"), "ab") as log:
             self.started = subprocess.Popen(
                 [*self.pinned, self.parleyd, "--data-dir", self.data, "--listen", self.clients,
-                 "--admin-listen", self.admin, *UNBOUNDED, *self.options],
+                 "--admin-listen", self.admin, *UNBOUNDED, *self.fixed_options, *self.options],
                 stdout=subprocess.PIPE, stderr=log, text=True,
                 env={**os.environ, **self.environment})
         assert self.process.stdout
@@ -78,6 +79,10 @@ class Node:
         with open(f"/proc/{self.process.pid}/stat") as file:
             fields = file.read().rsplit(")", 1)[1].split()
         return (int(fields[11]) + int(fields[12])) / TICKS
+
+    def cpu_microseconds(self) -> float:
+        """More exact than the ticks in /proc. The clock's id is that of clock_getcpuclockid(3)."""
+        return time.clock_gettime((~self.process.pid << 3) | 2) * 1e6
 
     def open_files(self) -> int:
         """Connections are files, too."""

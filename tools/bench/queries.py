@@ -15,7 +15,7 @@ import tempfile
 import urllib.request
 from typing import Any
 
-from app_loads import add_users, microseconds_of, settled_microseconds_of, text
+from app_loads import add_users, text, wait_until_idle
 from nodes import Node
 from push import for_each
 
@@ -41,7 +41,7 @@ class Desk:
             {"text": f"invoice {text()}", "attachments": [picture][x % 10:]}, ada))
         node.end()
         node.start("--search")
-        settled_microseconds_of(node)
+        wait_until_idle(node)
 
     def ask(self, method: str, path: str, body: Any = None, as_user: bool = True) -> Any:
         fields = {"Authorization": f"Bearer {self.key}", "Content-Type": "application/json"}
@@ -60,10 +60,10 @@ class Desk:
         return self.ask("POST", f"search?limit={PAGE}", {"text": "invoice"})["messages"]
 
     def measure(self, query: str) -> float:
-        before = microseconds_of(self.node)
+        before = self.node.cpu_microseconds()
         if any(len(self.page(query)) != PAGE for _ in range(REPEATS)):
             raise SystemExit(f"a page of {query} is not full: raise --size")
-        return (microseconds_of(self.node) - before) / REPEATS
+        return (self.node.cpu_microseconds() - before) / REPEATS
 
 
 def main() -> None:
