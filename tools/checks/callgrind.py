@@ -34,11 +34,12 @@ def bare(name: str) -> str:
 class Profile:
     """What each function cost by itself, and what each call of it cost with all
     below: own[function], calls[caller, callee]. A function is what `name_of` makes
-    of its name."""
+    of its name. times[caller, callee] is the number of these calls."""
 
     def __init__(self, path: str, name_of: Callable[[str], str] = bare) -> None:
         self.own: Counter[str] = Counter()
         self.calls: Counter[tuple[str, str]] = Counter()
+        self.times: Counter[tuple[str, str]] = Counter()
         names: dict[str, dict[str, str]] = {"fn": {}, "ob": {}}
         caller = callee = ""
         is_call = False
@@ -55,6 +56,7 @@ class Profile:
                         callee = names_of_kind[number]
                 elif line.startswith("calls="):
                     is_call = True
+                    self.times[caller, callee] += int(line.removeprefix("calls=").split()[0])
                 elif caller and COST.match(line):
                     cost = int(line.split()[-1])
                     if is_call:

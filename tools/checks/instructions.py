@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Counts the instructions of the hot path, and fails when it became dearer.
+"""Counts the instructions and other costs of the hot path, and fails when one of them grows.
 
     tools/checks/instructions.py                     all workloads against the budgets
     tools/checks/instructions.py --only direct-16    one; may be repeated
@@ -28,22 +28,33 @@ BUDGETS = ROOT / f"tools/checks/budgets/{SYSTEM['ID']}-{SYSTEM.get('VERSION_ID',
 TOLERANCE = 0.03
 SHOWN = 15  # Functions.
 
+# The costs besides instructions are the calls of these functions, in the order of the budgets.
+CALLS = {
+    "messages": {"caf::scheduled_actor::reactivate"},
+    "allocations": {"operator new", "operator new[]", "malloc"},
+    "rows": {"parley::tail::allocate"},
+    "syncs": {"parley::log_writer::append"},
+}
+ROUNDING = 0.001  # Of these in the budgets.
+
 Program = str | pathlib.Path
-Cost = tuple[float, dict[str, float]]  # Of a message, and of it in each function.
+# The figures of a message, instructions first, and its instructions in each function.
+Cost = tuple[list[float], dict[str, float]]
 
 
 def budget_lines() -> list[str]:
     return BUDGETS.read_text(encoding="utf-8").splitlines() if BUDGETS.exists() else []
 
 
-def read_budgets() -> dict[str, int]:
+def read_budgets() -> dict[str, list[float]]:
     lines = [x.split("#")[0].split() for x in budget_lines()]
-    return {x[0]: int(x[1]) for x in lines if x}
+    return {x[0]: [*map(float, x[1:])] for x in lines if x}
 
 
-def write_budgets(costs: dict[str, float]) -> None:
+def write_budgets(costs: dict[str, list[float]]) -> None:
     words = [x for x in budget_lines() if x.startswith("#")]
-    lines = [f"{name} {cost:.0f}" for name, cost in (read_budgets() | costs).items()]
+    lines = [" ".join([name, f"{instructions:.0f}", *(f"{x:.3f}" for x in calls)])
+             for name, (instructions, *calls) in (read_budgets() | costs).items()]
     BUDGETS.write_text("\n".join(words + lines) + "\n", encoding="utf-8")
 
 
@@ -51,7 +62,11 @@ def measure(program: Program, workload: str, out: str) -> Cost:
     """Each one's cost, and the profile."""
     done = callgrind.run(program, workload, out)
     profile = callgrind.Profile(out)
-    return profile.total() / done, {x: cost / done for x, cost in profile.own.items()}
+    calls = [sum(count for (caller, callee), count in profile.times.items()
+                 if callee in functions and caller not in functions)
+             for functions in CALLS.values()]
+    return ([x / done for x in (profile.total(), *calls)],
+            {x: cost / done for x, cost in profile.own.items()})
 
 
 def measure_all(program: Program, workloads: list[str]) -> dict[str, Cost]:
@@ -73,20 +88,28 @@ def show_growth(own: dict[str, float], before: dict[str, float]) -> None:
         print(f"    {cost:+10,.0f}  {function}")
 
 
-def judge(results: dict[str, Cost], budgets: dict[str, int]) -> list[str]:
+def faults_of(costs: list[float], budgets: list[float]) -> list[str]:
+    """A count of zero means that a function in CALLS was renamed or inlined."""
+    if not budgets:
+        return ["has no budget"]
+    return [f"{kind} over {budget:,}" if cost else f"no {kind} were counted"
+            for kind, cost, budget in zip(["instructions", *CALLS], costs, budgets)
+            if cost > budget * (1 + TOLERANCE) + ROUNDING or (budget and not cost)]
+
+
+def judge(results: dict[str, Cost], budgets: dict[str, list[float]]) -> list[str]:
     """Prints the table; the workloads that are over their budgets."""
     dearer = []
-    print(f"{'workload':14} {'instructions':>12} {'budget':>10} {'ratio':>6}")
-    for name, (cost, _) in results.items():
-        budget = budgets.get(name)
-        ratio = cost / budget if budget else float("inf")
-        word = ""
-        if ratio > 1 + TOLERANCE:
+    print(f"{'workload':17} {'instructions':>12} {'ratio':>6}", *(f"{x:>11}" for x in CALLS))
+    for name, (costs, _) in results.items():
+        budget = budgets.get(name, [])
+        ratio = costs[0] / budget[0] if budget else float("inf")
+        if remarks := faults_of(costs, budget):
             dearer.append(name)
-            word = "  dearer" if budget else "  has no budget"
-        elif ratio < 1 - TOLERANCE:
-            word = "  cheaper: lower the budget with --record"
-        print(f"{name:14} {cost:12,.0f} {budget or 0:10,} {ratio:6.3f}{word}")
+        elif any(x < y * (1 - TOLERANCE) - ROUNDING for x, y in zip(costs, budget)):
+            remarks = ["cheaper: lower the budget with --record"]
+        print(f"{name:17} {costs[0]:12,.0f} {ratio:6.3f}", *(f"{x:11,.3f}" for x in costs[1:]),
+              "; ".join(remarks))
     return dearer
 
 
