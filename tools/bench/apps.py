@@ -31,6 +31,8 @@ WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "capnp": lambda side, x: of_swarm(side, x, "--users", x.online),
     "json": lambda side, x: of_swarm(side, x, "--users", x.online, "--in-json"),
     "paced": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json", "--rate", 1000),
+    "lone": lambda side, x: of_swarm(side, x._replace(seconds=3 * x.seconds), "--users", x.online,
+                                     "--in-json", "--rate", 1000),
     "room": lambda side, x: of_swarm(side, x, "--scenario", "rooms", "--users", x.members,
                                      "--room-size", x.members, "--publishers", 4, "--in-json"),
     "cluster": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json", node_count=3),
