@@ -89,7 +89,9 @@ complaint check_word_list(const origin& who, const wire::client_body& x) {
   auto put = std::get_if<wire::put_words>(&x);
   auto room_type = put != nullptr ? put->type : std::get<wire::ask_words>(x).type;
   if (room_type.empty() && who.tenant.empty())
-    return {ec::malformed, "a word list belongs to a tenant or to a room type: name one of them"};
+    return {
+      ec::malformed,
+      "a word list belongs to a tenant or to a room type: send Parley-Tenant, or add ?type=NAME"};
   return room_type.empty() ? ec::none : check_unbound(who);
 }
 

@@ -137,8 +137,9 @@ fault fault_of_app_id(const json& claims, const std::string& claim, std::string_
   if (claim == "email" && claims.value("email_verified", json{}) != true)
     return refusal("the token's e-mail address is not verified (email_verified)");
   if (!is_derived_name(bearer))
-    return refusal("the login's name is not that of the token's user: leave it out",
-                   "or the node that took the login lacks --jwt-ids");
+    return refusal(
+      "the login's name is not that of the token's user: leave it out, or use the derived name (u-...)",
+      "or the node that took the login lacks --jwt-ids");
   return std::nullopt;
 }
 

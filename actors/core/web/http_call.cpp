@@ -127,8 +127,9 @@ void http_call::name_request(std::string_view secret) {
 void http_call::log_in(std::function<void()> then) {
   auto who = credentials_of(asked_);
   if (!who)
-    return refuse(ec::login_first,
-                  "authentication is required: send Authorization: Bearer NAME~TOKEN");
+    return refuse(
+      ec::login_first,
+      "authentication is required: send Authorization: Bearer NAME~TOKEN; POST /v1/sessions returns a token for a password or a JWT");
   user_ = *normalize_name(who->name);
   wire::quiet_login login{{who->name, {}, who->token, {}}};
   auto named = asked_.field("parley-tenant");

@@ -40,7 +40,7 @@ erase_plan plan_messages(const options& how, const erase_words& x) {
   return {{in, erase_messages{x.seqs}},
           (x.seqs.size() == 1 ? "This erases message " : "This erases messages ") + seqs + " of "
             + in_hex(in)
-            + " for good.\nThe bytes of a file go only with `erase file`, or after their grace.\n"};
+            + " for good.\nUploaded files stay for --file-grace; `erase file` deletes one now.\n"};
 }
 
 erase_plan plan_file(const options&, const erase_words& x) {
@@ -56,7 +56,7 @@ erase_plan plan_user(const options& how, const erase_words& x) {
   return {
     {user_named(how, x.what), erase_user{since}},
     "This erases " + what
-      + " for good. The account stays.\nThe bytes of a file go only with `erase file`, or after their grace.\n"};
+      + " for good. The account stays.\nUploaded files stay for --file-grace; `erase file` deletes one now.\n"};
 }
 
 /// Those that may hold a copy. Evidence has the messages before the reported one, so every case of

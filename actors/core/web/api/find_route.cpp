@@ -34,7 +34,7 @@ std::string_view misfit(std::string_view parameter, std::string_view part) {
   if (parameter == "conversation")
     return unless(is_user || is_id, "@ and a name, as in @bob, or 32 hexadecimal digits");
   if (parameter == "room")
-    return unless(is_id, "32 hexadecimal digits");
+    return unless(is_id, "32 hexadecimal digits, or key: and the app's key");
   if (parameter == "device" || parameter == "link" || parameter == "scheduled")
     return unless(parse_hex<device_id>(part).has_value(), "16 hexadecimal digits");
   if (parameter == "sha256")
