@@ -14,6 +14,7 @@ tools/manual/install.sh
 rm -rf $out/pages $out/site
 /usr/bin/python3 tools/manual/stage.py $out/pages
 cp tools/manual/mkdocs.yml $out
+cp tools/manual/extra.css $out/pages
 (cd $out && venv/bin/zensical build --clean --strict)
 echo "manual: built $out/site"
 [ $# = 0 ] || exec /usr/bin/python3 -m http.server --bind 127.0.0.1 --directory $out/site "${2-8000}"

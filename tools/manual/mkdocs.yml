@@ -3,6 +3,7 @@ site_name: Parley
 docs_dir: pages
 site_dir: site
 use_directory_urls: false
+extra_css: [extra.css]
 
 theme:
   font: false # Web fonts would come from another host.
