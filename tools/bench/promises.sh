@@ -43,8 +43,11 @@ failed=0
 start
 for scenario in pairs rooms offline storm mixed; do
   "$bin/parley-swarm" "$@" --scenario "$scenario" --users "$users" \
-    --seconds "$seconds" --service-token "$dir/data/service.token" >"$dir/result" 2>/dev/null &
+    --seconds "$seconds" --service-token "$dir/data/service.token" >"$dir/result" 2>"$dir/$scenario" &
   swarm=$!
+  while kill -0 "$swarm" 2>/dev/null && ! grep -qs ' s load ' "$dir/$scenario"; do
+    sleep 0.05
+  done
   round=0
   while [ "$round" -lt "$kills" ]; do
     sleep $((seconds / (kills + 1)))
@@ -54,7 +57,7 @@ for scenario in pairs rooms offline storm mixed; do
     round=$((round + 1))
   done
   verdict=kept
-  wait "$swarm" || { verdict=BROKEN failed=1; }
+  wait "$swarm" || { verdict=BROKEN failed=1 && tail -n 3 "$dir/$scenario"; }
   echo "$scenario over $way: $verdict, $kills kills"
   sed 's/^/  /' "$dir/result"
 done
