@@ -3,6 +3,8 @@
 #include "tools/cli/completion.hpp"
 #include "tools/cli/version.hpp"
 
+#include <CLI/CLI.hpp>
+
 #include <iostream>
 
 namespace parley::cli {

@@ -1,5 +1,6 @@
 #include "tools/parleyctl/commands/erase_commands.hpp"
 
+#include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
 #include "tools/parleyctl/arguments.hpp"
