@@ -96,11 +96,25 @@ test("the cache drops its oldest messages at 50 MB", async () => {
   assert.ok(times.length > 1200 && Math.min(...times) === 1600 - times.length);
 });
 
-test("messages that overtake the first row of their conversation count as unread", () => {
+/** All ways to merge two sequences, each of which keeps its order. */
+function interleavings<T>(one: T[], other: T[]): T[][] {
+  if (!one.length || !other.length)
+    return [[...one, ...other]];
+  return [...interleavings(one.slice(1), other).map(rest => [one[0]!, ...rest]),
+    ...interleavings(one, other.slice(1)).map(rest => [other[0]!, ...rest])];
+}
+
+test("the unread count is exact in every order in which rows and messages arrive", () => {
   const session = { request: () => Promise.resolve() } as unknown as Session;
-  const list = new ConversationList(session, "ada", [], (_, row) => assert.equal(row!.unread, row!.head - row!.read));
-  [4, 5, 6].forEach(seq => list.add(said(seq)));
-  list.update({ conversation: "c", head: 4, read: 3, unread: 1, mentions: 0 } as ListRow);
-  list.add(said(7));
-  assert.deepEqual([list.get("c")!.unread, list.get("c")!.last!.seq], [4, 7]);
+  const messages = [4, 5, 6, 7].map(seq => said(seq));
+  // A page of the list has `last`, and the response to `read` does not.
+  const rows = [3, 4, 6, 7].flatMap(head => [undefined, said(head)].map(last =>
+    ({ conversation: "c", head, read: 2, unread: head - 2, mentions: 0, last }) as ListRow));
+  const pairs = rows.flatMap(first => rows.map(second => [first, second]));
+  for (const events of pairs.flatMap(pair => interleavings<ListRow | Message>(pair, messages))) {
+    const order = JSON.stringify(events);
+    const list = new ConversationList(session, "ada", [], (_, row) => assert.equal(row!.unread, row!.head - 2, order));
+    events.forEach(x => "seq" in x ? list.add(x) : list.update(x));
+    assert.deepEqual([list.get("c")!.unread, list.get("c")!.last!.seq], [5, 7], order);
+  }
 });

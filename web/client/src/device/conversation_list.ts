@@ -59,7 +59,6 @@ export class ConversationList {
     if (row.head < Math.max(head, last?.seq ?? 0)) {
       this.#stale.add(id);
       this.#set({ ...row, head, read, unread, mentions, active, last });
-      early?.forEach(x => x.seq > head && this.add(x));
     } else {
       if (row.read < read) {
         this.#stale.add(id);
@@ -71,6 +70,7 @@ export class ConversationList {
       const kept = last && row.last?.type === "revision" ? revised(last, row.last) : last;
       this.#set({ ...row, last: keepsLast ? kept ?? row.last : row.last ?? last });
     }
+    early?.forEach(x => x.seq > head && this.add(x));
   }
 
   /** Shows a read mark that the node does not have yet. The cache must have all records on one side of it. */
