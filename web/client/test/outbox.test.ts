@@ -142,6 +142,20 @@ suite("the outbox", () => node.remove(), () => {
     assert.deepEqual([room.refused.length, room.refused[0]!.fields.text], [keptRefusals, "1"]);
   });
 
+  it("finds a stored message in history if the node has forgotten its client id", async t => {
+    const ada = await Client.online(node);
+    const save = t.mock.method(ada.store, "save");
+    await ada.chat.with(bob.name).send("once");
+    const unanswered = save.mock.calls.flatMap(x => x.arguments[0]).filter(x => x[0] === "outbox" && x[2]);
+    await Promise.all(Array.from({ length: 300 }, () => ada.chat.with(bob.name).send("later")));
+    await ada.chat.close();
+    await ada.store.save(unanswered);
+    ada.open();
+    await ada.chat.with(bob.name).send("last");
+    await becomes(() => ada.store.read("outbox"), []);
+    assert.equal((await storedFrom(ada)).filter(text => text === "once").length, 1);
+  });
+
   it("counts what a read mark leaves unread without a connection", async () => {
     const ada = await Client.online(node);
     const chat = ada.chat.with(bob.name);

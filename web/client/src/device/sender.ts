@@ -173,7 +173,10 @@ export class Sender {
       await this.#seal(entry);
     if (this.#finished.has(entry))
       return;
-    const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous));
+    // Later messages can push an entry that waits for its stored form out of the node's window of client ids.
+    const findIfTooOld = async (error: ParleyError) =>
+      (error.code === "client_id_too_old" && await findSent(this.#session, entry)) || Promise.reject(error);
+    const message = await (orphaned ? findSent(this.#session, entry) : this.#send(entry, previous).catch(findIfTooOld));
     if (message)
       this.#finish(entry, entry.sealed ? await this.#sealed.open(message) : message);
     else
