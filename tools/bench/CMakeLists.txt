@@ -1,5 +1,8 @@
 # Measurements of single parts. `./check --all` builds them, so that they keep compiling.
 
+add_executable(bench-apps app_clients/main.cpp)
+target_link_libraries(bench-apps PRIVATE parley_client)
+
 add_executable(bench-families families.cpp)
 target_link_libraries(bench-families PRIVATE parley_persistence CLI11::CLI11)
 

@@ -7,7 +7,6 @@ import pathlib
 import random
 import secrets
 import signal
-import ssl
 import string
 import subprocess
 import sys
@@ -126,13 +125,12 @@ def cursor_of(message: Fields) -> Fields:
 
 
 @contextlib.asynccontextmanager
-async def logged_in(node: Node, tokens: dict[str, str],
-                    tls: ssl.SSLContext | None = None) -> AsyncIterator[list[App]]:
+async def logged_in(node: Node, tokens: dict[str, str]) -> AsyncIterator[list[App]]:
     async def log_in(name: str) -> App:
         async with turns:
             app = await connect(
-                f"{'wss' if tls else 'ws'}://{node.clients}/v1/stream", create_protocol=App,
-                subprotocols=[Subprotocol("parley.json.1")], ssl=tls, ping_interval=None,
+                f"ws://{node.clients}/v1/stream", create_protocol=App,
+                subprotocols=[Subprotocol("parley.json.1")], ping_interval=None,
                 open_timeout=None, max_queue=None)
             assert isinstance(app, App)
             await app.ask("login", {"name": name, "token": tokens[name]}, "session")
@@ -237,42 +235,32 @@ def of_swarm(side: Side, size: Size, *options: str | int, node_count: int = 1) -
     return {"µs": (after[1] - before[1]) / (after[0] - before[0])}
 
 
-def backend_sends(side: Side, size: Size) -> Figures:
-    def send(count: int) -> None:
-        for_each(node, count * list(tokens), lambda ask, x: ask(
-            "POST", f"conversations/@{x}/messages", {"text": text()}, key))
+def of_round(side: Side, node: Node, tokens: dict[str, str], mode: list[str], count: int,
+             pause_ms: int = 0) -> float:
+    """Returns the microseconds for `count` messages in each chat, with all deferred work."""
+    path = pathlib.Path(node.directory, "tokens")
+    path.write_text("".join(f"{name} {token}\n" for name, token in tokens.items()))
+    readings = []
+    with subprocess.Popen([built("bench-apps"), node.clients, str(path), *mode], text=True,
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE) as clients:
+        for command in "1 0", f"{count} {pause_ms}":  # The first round creates the chats.
+            print(command, file=clients.stdin, flush=True)
+            if next(iter(clients.stdout or ()), "") != "done\n":
+                sys.exit("bench-apps has failed")
+            readings.append(settled_microseconds_of(side))
+    return readings[1] - readings[0]
 
-    async def measure() -> float:
-        async with logged_in(node, tokens) as apps:
-            for count in 1, 2 * size.seconds:  # The first round makes the chats.
-                before = settled_microseconds_of(side)
-                await asyncio.gather(asyncio.to_thread(send, count),
-                                     *(x.receive(count) for x in apps))
-            return (settled_microseconds_of(side) - before) / count / len(apps)
+
+def backend_sends(side: Side, size: Size) -> Figures:
     node = side.add_node()
     node.start()
-    key, tokens = service_key(node), add_users(node, size.online // 10)
-    return {"µs": asyncio.run(measure())}
+    tokens, count = add_users(node, size.online // 10), 10 * size.seconds
+    total = of_round(side, node, tokens, ["backend", service_key(node)], count)
+    return {"µs": total / count / len(tokens)}
 
 
-def with_everything(side: Side, size: Size) -> Figures:
+def with_everything(side: Side, users: int, count: int, pause_ms: int = 0) -> Figures:
     """Each device has a push token, and reads a message before its notification is due."""
-    async def talk(writer: App, name: str, reader: App, count: int) -> None:
-        for i in range(count):
-            thread = {"thread": 1} if i % 5 == 4 else {}
-            await writer.ask("send", {"to": f"@{name}", "text": text(), **thread}, "sent")
-            await reader.ask("read", cursor_of(await reader.take("message")), "conversation")
-
-    async def measure() -> float:
-        tls = ssl.create_default_context(cafile=f"{node.data}/tls.cert")
-        async with logged_in(node, tokens, tls) as apps:
-            pairs = list(zip(apps[::2], list(tokens)[1::2], apps[1::2]))
-            for count in 1, size.seconds:  # The first round makes the chats.
-                before = settled_microseconds_of(side)
-                await asyncio.gather(*(talk(*x, count) for x in pairs))
-            if receiver.verdict((1 + count) * len(pairs))["lost"]:
-                sys.exit("the webhook has missed events")
-            return (settled_microseconds_of(side) - before) / count / len(pairs)
     node = side.add_node()
     provider, receiver = Provider(node.directory), Judge()
     receiver.serve()
@@ -281,9 +269,12 @@ def with_everything(side: Side, size: Size) -> Figures:
     node.ctl("push", "add", "ios", "--apns", f"{provider.place}/tls.key", "--key-id", "K",
              "--team", "T", "--topic", "org.example.chat",
              "--url", f"https://127.0.0.1:{provider.port}")
-    tokens = add_users(node, size.online // 5)
+    tokens = add_users(node, users)
     for_each(node, list(tokens), lambda ask, x: ask(
         "PUT", "me/push", {"app": "ios", "token": secrets.token_hex(32)}, f"{x}~{tokens[x]}"))
     node.end()
     node.start("--tls-self-signed", "--search")
-    return {"µs": asyncio.run(measure())}
+    total = of_round(side, node, tokens, ["pairs", f"{node.data}/tls.cert"], count, pause_ms)
+    if receiver.verdict((1 + count) * users // 2)["lost"]:
+        sys.exit("the webhook has missed events")
+    return {"µs": total / count / (users // 2)}

@@ -24,6 +24,7 @@ packages.install(["python3-websockets"])
 from app_loads import Figures, Size, backend_sends, of_swarm, starts, with_everything  # noqa: E402
 
 CORES = sorted(os.sched_getaffinity(0))
+SEARCH_BLOCK = 64  # Messages that a node indexes together. Fewer would hide that work.
 QUICK = Size(online=20, members=10, starters=6, many_chats=60, seconds=1)
 WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "start": lambda side, x: starts(side, x.starters, 50),
@@ -36,8 +37,11 @@ WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "room": lambda side, x: of_swarm(side, x, "--scenario", "rooms", "--users", x.members,
                                      "--room-size", x.members, "--publishers", 4, "--in-json"),
     "cluster": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json", node_count=3),
+    "lone-nodes": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json",
+                                           "--rate", 200, node_count=3),
     "backend": backend_sends,
-    "everything": with_everything,
+    "everything": lambda side, x: with_everything(side, x.members, SEARCH_BLOCK),
+    "lone-all": lambda side, x: with_everything(side, 2 * x.members, 3, 800 * x.seconds),
 }
 
 
@@ -72,6 +76,8 @@ def main() -> None:
         parser.error(f"--against: {args.against} has no parleyd")
     for program in "parleyd", "parleyctl", "parley-swarm":
         built(program)
+    if set(args.only or WORKLOADS) & {"backend", "everything", "lone-all"}:
+        built("bench-apps")
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     os.sched_setaffinity(0, CORES[-1:])

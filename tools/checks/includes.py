@@ -119,6 +119,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     # Escaping is there.
     (r"actors/log\.hpp|node/log/\w+\.[ch]pp", {"spdlog"}),
     (r"tools/bench/placement\.cpp", {"actors/core/cluster"}),  # It measures the real code.
+    (r"tools/bench/app_clients/.*", {"asio"}),  # The client library runs on it.
     (r"node/dev/sample\.cpp", {"curl"}),
     (r"tools/parleyctl/setup/setup_table\.hpp", {"toml"}),
     # They check a setup file as the node would.
