@@ -145,8 +145,25 @@ void conversation_requests::decide(const waiting_request& x, const wire::read& b
   auto at = entry_or_wait(x, id, body.to.seq);
   if (at == nullptr)
     return;
-  auto& known = *at;
-  auto seq = std::min(body.to.seq, known.visible_head());
+  if (body.to.seq <= at->head || at->box.left != 0 || state_.devices.empty())
+    return mark_read(x, body.to);
+  // The head may answer a question that is older than this request.
+  auto take = [this, x, to = body.to](const rows& found) {
+    auto& known = state_.list.at(to.conversation);
+    if (found.code != ec::none)
+      return io_.refuse(x, ec::retry);
+    if (found.results[0].empty() || to.seq <= known.head || state_.devices.empty())
+      return mark_read(x, to);
+    heads_.doubt(known);
+    waiting_.push_back(x);
+  };
+  io_.load_elsewhere({{keys::messages(id, body.to.seq, body.to.seq)}}, take, true);
+}
+
+void conversation_requests::mark_read(const waiting_request& x, const wire::cursor& to) {
+  auto id = to.conversation;
+  auto& known = state_.list.at(id);
+  auto seq = std::min(to.seq, known.visible_head());
   auto was_marked = std::exchange(known.box.settings.unread_from, 0) != 0;
   if (seq <= known.box.read_seq)
     return was_marked ? write_box(x, id) : show_state(x, id);

@@ -62,6 +62,7 @@ private:
 
   /// Null if the request was refused, or waits until it is known how far that one goes.
   list_entry* entry_or_wait(const waiting_request& x, conversation_id id, seq_t named);
+  void mark_read(const waiting_request& x, const wire::cursor& to);
   void read_all_that_expired(const waiting_request& x, conversation_id id);
   void move_read_cursor(const waiting_request& x, conversation_id id, seq_t seq, ordinal_t ordinal);
   ec apply(list_entry& of, const wire::change_conversation& what) const;

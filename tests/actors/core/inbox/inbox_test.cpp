@@ -425,6 +425,18 @@ BOOST_AUTO_TEST_CASE(a_read_cursor_ahead_of_the_copy_waits_for_it) {
   BOOST_TEST(std::count_if(out.loads.begin(), out.loads.end(), is_read) == 1);
 }
 
+BOOST_AUTO_TEST_CASE(a_read_mark_is_not_cut_down_to_a_head_that_is_older_than_the_mark) {
+  log_in(true, {});
+  step(inbox_event{requests{who, {{2, wire::read{{room_of(0), 10}}, {}}}}});
+  step(inbox_event{head{.conversation = room_of(0), .seq = 9, .ordinal = 9}});
+  row stored{keys::message(room_of(0), 10), wire::encode_answer(0, wire::message{})};
+  BOOST_REQUIRE(loads.back().queries[0].range.from == stored.key);
+  step(rows{loads.back().token, ec::none, {{stored}}});
+  step(inbox_event{head{.conversation = room_of(0), .seq = 10, .ordinal = 10}});
+  auto box = record::decode<record::mailbox>(appends.back().what.rows.at(0).value.bytes());
+  BOOST_TEST(box.value_or(record::mailbox{}).read_seq == 10u);
+}
+
 BOOST_AUTO_TEST_CASE(what_a_device_holds_is_delivered_though_the_room_lost_that) {
   acknowledged.push_back({keys::cursor(ada, phone, room_of(0)), record::encode(record::cursor{8})});
   log_in(true, {});
