@@ -356,13 +356,6 @@ void conversation_requests::count_unread(std::vector<conversation_id> in,
 void conversation_requests::decide(const waiting_request& x, const wire::list_conversations& body) {
   if (!body.changed_since.empty() && !is_list_cursor(body.changed_since))
     return io_.refuse(x, {ec::malformed, "'changed_since' must be the 'cursor' of an answer"});
-  if (listed_tenants::applies_to(*x.from) && !going_on_)
-    return tenants_.load(x, [this, x] { show_list(x); });
-  show_list(x);
-}
-
-void conversation_requests::show_list(const waiting_request& x) {
-  auto& body = std::get<wire::list_conversations>(x.what.body);
   if (must_ask())
     ask_for_page(x);
   else if (body.wants_cursor() && !going_on_)
@@ -372,7 +365,13 @@ void conversation_requests::show_list(const waiting_request& x) {
     return;
   }
   if (body.wants_cursor())
-    return count_unread(not_counted({}, true), [this, x] { show_changes(x); });
+    return count_unread(not_counted({}, true),
+                        [this, x] { tenants_.when_known(x, [this, x] { show_changes(x); }); });
+  tenants_.when_known(x, [this, x] { show_list(x); });
+}
+
+void conversation_requests::show_list(const waiting_request& x) {
+  auto& body = std::get<wire::list_conversations>(x.what.body);
   if (body.unread) // The filter needs the counts.
     return count_unread(not_counted(body.first_tag(), body.which != wire::conversation_list::shown),
                         [this, x] { show_page(x, select(x)); });

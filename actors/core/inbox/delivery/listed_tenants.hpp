@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,12 +18,8 @@ public:
     // nop
   }
 
-  static bool applies_to(const origin& who) noexcept {
-    return who.is_service() && !who.bound;
-  }
-
-  /// Reads the tenants that are not known yet. If that fails, the request gets `retry`.
-  void load(const waiting_request& x, const std::function<void()>& then);
+  /// Calls `then` when no tenant is left to read. If a read fails, the request gets `retry`.
+  void when_known(const waiting_request& x, const std::function<void()>& then);
 
   /// A room whose tenant is not known yet is hidden.
   bool is_visible(conversation_id id, const origin& to) const {
@@ -33,12 +30,16 @@ public:
   }
 
 private:
+  static bool applies_to(const origin& who) noexcept {
+    return who.is_service() && !who.bound;
+  }
+
   void load_batches(const waiting_request& x, std::vector<conversation_id> ids,
                     const std::function<void()>& then);
 
   inbox_state& state_;
   inbox_io& io_;
-  std::map<conversation_id, std::string> tenants_;
+  std::map<conversation_id, std::optional<std::string>> tenants_; ///< None: it has no row.
 };
 
 } // namespace parley::core
