@@ -30,7 +30,7 @@
 //                | 'o' conversation version              Outbox
 //                | 'e' conversation seq                  Revised
 //                | 'r' conversation seq user             Reacted
-//                | 'j' conversation term -seq            Counter (the message has the term: 1)
+//                | 'j' conversation term -seq            Counter, TermList (core/timeline/term_rows.hpp)
 //                | 'w' conversation user                 Outsider
 //                | 'q' conversation user seq             Mention
 //                | 'h' conversation user seq             Counter (the user hid it: 1)

@@ -249,6 +249,7 @@ struct Conversation $rule("open_implies_access") {
   reorders @52 :Bool;
   listedUpto @53 :Id $sparse;
   filesFrom @54 :UInt64;
+  termsFrom @55 :UInt64;
 
   struct Disappearing {
     user @0 :Id;
@@ -1066,6 +1067,11 @@ struct Notice {
   time @8 :Int64;
   user @9 :Id;
   conversation @10 :Id;
+}
+
+struct TermList {
+  # The hashed search terms of one message.
+  terms @0 :List(UInt64);
 }
 
 struct Counter {

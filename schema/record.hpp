@@ -22,7 +22,7 @@
 namespace parley::record {
 
 /// Version of keys and records together. A store with a later one is refused.
-inline constexpr uint16_t format_version = 12;
+inline constexpr uint16_t format_version = 13;
 
 /// The first format of a release: every node that can be in a cluster with this one reads it.
 /// Stores of such clusters may be marked with an earlier one, and hold rows of an older form.
@@ -109,6 +109,9 @@ inline constexpr uint16_t format_with_preferred_zone = 12;
 
 /// From this format on, nodes pass on the beats of continuous backup.
 inline constexpr uint16_t format_with_shipping = 12;
+
+/// Nodes that cannot read this one neither search nor erase the blocks of the search index.
+inline constexpr uint16_t format_with_term_blocks = 13;
 
 enum class role : uint16_t { person, service };
 
@@ -347,6 +350,7 @@ struct conversation {
   bool reorders = false; ///< A task is planned that moves `active`.
   user_id listed_upto{}; ///< The lists of later members lack a change, for which a task is planned.
   seq_t files_from = 0;  ///< Messages with files are in the index from here on; 0: none is.
+  seq_t terms_from = 0;  ///< No earlier message has a term list; 0: none ever had one.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -920,6 +924,11 @@ struct outbox {
   seq_t as_of = 0; ///< The seq at which `members` stood so, unless `version` is that seq.
 };
 
+/// The search terms of a message that is not in a block yet (core/timeline/term_rows.hpp).
+struct term_list {
+  std::vector<uint64_t> terms;
+};
+
 struct counter {
   uint64_t value = 0;
 };
@@ -977,6 +986,7 @@ frame encode(const tenant& x);
 frame encode(const words& x);
 frame encode(const outbox& x);
 frame encode(const notification& x);
+frame encode(const term_list& x);
 frame encode(const counter& x);
 frame encode(const node_identity& x);
 

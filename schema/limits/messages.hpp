@@ -57,6 +57,12 @@ inline constexpr size_t hidden_per_request = 256;
 inline constexpr size_t terms_per_message = 6000;
 inline constexpr size_t terms_per_append = 512;
 
+/// Texts up to this size are indexed in blocks. Erasing relies on it, so it must never shrink.
+inline constexpr size_t block_indexed_bytes = 512;
+
+/// Messages of a conversation that may wait to be indexed in blocks. Each search scans them.
+inline constexpr size_t term_lists_per_conversation = 256;
+
 /// Of a search: bytes of its text, its terms, messages in an answer, and postings of a
 /// term that one request looks at.
 inline constexpr size_t search_bytes = 256;

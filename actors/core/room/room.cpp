@@ -51,7 +51,7 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       key_log_(state_, log_, reads_, checks_, sends_), pins_(state_, log_, subjects_),
       reactions_(state_, log_, reads_), followers_(state_, log_, reads_, threads_, notes_),
       disappearing_(state_, log_, sends_, key_log_),
-      tasks_(state_, log_, reads_, redaction_, notes_, backlog_),
+      tasks_(state_, log_, reads_, redaction_, notes_, backlog_), indexer_(state_, log_, reads_),
       verdicts_(state_, log_, reads_, cases_),
       wipes_(state_, log_, reads_,
              [this](const origin& by, std::span<const seq_t> targets) {
@@ -423,6 +423,8 @@ room::turn room::next_turn() const {
     return turn::requests;
   if (tasks_.is_due())
     return turn::tasks;
+  if (block_indexer::is_due(state_) && !front_has_begun_)
+    return turn::index;
   return wipes_.idle() || backfill_.is_owed() || state_.is_importing() ? turn::requests
                                                                        : turn::wipe;
 }
@@ -434,17 +436,24 @@ bool room::take_turn() {
     turn_ = next_turn();
   if (turn_ == turn::requests)
     return decide_next();
-  if (!(turn_ == turn::tasks ? tasks_.step() : wipes_.step()))
+  if (!step_chore())
     return false;
   turn_ = turn::requests;
   before_chore_ = backlog_.size();
   return true;
 }
 
+bool room::step_chore() {
+  if (turn_ == turn::tasks)
+    return tasks_.step();
+  return turn_ == turn::index ? indexer_.step() : wipes_.step();
+}
+
 bool room::decide_next() {
   if (backlog_.empty())
     return false;
   auto& next = backlog_.front();
+  front_has_begun_ = true;
   if (!state_.has_row())
     state_.tenant = next.from->tenant;
   if (auto wrong = why_shut_out(next); wrong != ec::none)
@@ -456,8 +465,10 @@ bool room::decide_next() {
   if (!std::holds_alternative<wire::send>(next.what.body)) { // A send touches no cold part.
     reminders_.next();
     scheduled_.next();
+    redaction_.finish();
   }
   backlog_.pop_front();
+  front_has_begun_ = false;
   before_chore_ -= before_chore_ != 0;
   checks_.forget();
   member_keys_.next();

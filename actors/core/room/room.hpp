@@ -41,6 +41,7 @@
 #include "actors/core/room/requests/thread_requests.hpp"
 #include "actors/core/room/room_policies.hpp"
 #include "actors/core/room/room_state.hpp"
+#include "actors/core/room/timeline/block_indexer.hpp"
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
@@ -130,7 +131,7 @@ private:
   };
 
   /// The part of the room that may read and write. A chore keeps its turn while it waits for rows.
-  enum class turn : uint8_t { requests, tasks, wipe };
+  enum class turn : uint8_t { requests, tasks, index, wipe };
 
   /// What came before the room was loaded, and may have woken it.
   struct early_events {
@@ -165,6 +166,7 @@ private:
   void run();
   turn next_turn() const;
   bool take_turn();
+  bool step_chore();
   bool decide_next();
   complaint why_shut_out(const waiting_request& x) const;
   bool ready(const waiting_request& x);
@@ -199,6 +201,7 @@ private:
   bool loaded_ = false;
   fifo<waiting_request> backlog_;
   turn turn_ = turn::requests;
+  bool front_has_begun_ = false; ///< The first request of the backlog may have read rows.
   size_t before_chore_ = 0; ///< Requests that are decided before the next tasks, or step of a wipe.
   std::chrono::microseconds last_used_{};
 
@@ -248,6 +251,7 @@ private:
   thread_requests followers_;
   disappearing_requests disappearing_;
   room_tasks tasks_;
+  block_indexer indexer_;
   case_commands verdicts_;
   wipes wipes_;
   roster_requests rosters_;

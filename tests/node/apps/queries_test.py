@@ -63,6 +63,13 @@ class Search(Club):
             self.send(self.ada.token, places[i * i // 3 % 3], text)
         self.assertEqual(self.found(4, text="tea"), texts[::-1])
 
+    def test_old_and_recent_messages_of_a_long_conversation_are_found(self):
+        seqs = [self.send(self.key, self.room, f"tea number{i}") for i in range(140)]
+        self.does(self.key, f"DELETE {self.here}/messages/{seqs[5]}")
+        self.restart()
+        self.assertEqual([self.found(text=f"tea number{i}") for i in (4, 5, 100, 139)],
+                         [["tea number4"], [], ["tea number100"], ["tea number139"]])
+
     def test_more_conversations_than_one_request_asks_follow_on_later_pages(self):
         texts = [f"tea {i}" for i in range(40)]
         for text in texts:

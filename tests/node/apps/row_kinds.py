@@ -118,7 +118,7 @@ FIELDS = {
         "disappearing disappearingBy tenant type picture active",
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
-        "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom"),
+        "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",

@@ -84,7 +84,6 @@ bool revision_requests::know_last_version(seq_t target) {
 void revision_requests::decide(const waiting_request& x, const wire::revise& body) {
   revise(x, body);
   edited_.reset();
-  redaction_.finish();
 }
 
 void revision_requests::revise(const waiting_request& x, const wire::revise& body) {

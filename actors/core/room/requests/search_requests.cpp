@@ -2,6 +2,7 @@
 
 #include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/timeline/present.hpp"
+#include "actors/core/timeline/term_rows.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/client/content.hpp"
 #include "schema/codec.hpp"
@@ -17,17 +18,38 @@ namespace parley::core {
 
 namespace {
 
-seq_t seq_of_posting(const row& x) {
-  return ~keys::seq_at_end(x.key.bytes());
-}
-
 posting_list list_of(const std::vector<row>& found) {
   posting_list result;
   for (auto& row : found)
-    result.seqs.push_back(seq_of_posting(row));
+    result.seqs.push_back(term_rows::seq_of(row));
   if (found.size() == limits::postings_per_page)
     result.read_to = result.seqs.back();
   return result;
+}
+
+posting_list list_of_bitmaps(const std::vector<row>& found, seq_t before) {
+  posting_list result;
+  for (auto& row : found) {
+    for (auto bits = term_rows::bits_in(row); bits != 0;) {
+      auto seq = term_rows::newest_in(bits, term_rows::seq_of(row));
+      bits ^= term_rows::bit_of(seq);
+      if (seq < before)
+        result.seqs.push_back(seq);
+    }
+    if (result.seqs.size() >= limits::postings_per_page) {
+      result.read_to = result.seqs.back();
+      break;
+    }
+  }
+  return result;
+}
+
+bool has_all(const search_query& wanted, const std::vector<uint64_t>& terms) {
+  auto has = [&terms](const std::string& form) {
+    return !form.empty() && std::ranges::count(terms, number_of_term(form)) != 0;
+  };
+  return std::ranges::all_of(wanted.terms(),
+                             [&has](auto& x) { return has(x.plain) || has(x.accented); });
 }
 
 /// Calls `f` with each form of each term.
@@ -89,20 +111,28 @@ void search_requests::find(const page_ptr& x, seq_t before) {
     scan(x, before);
 }
 
+/// The term lists are read first, so a message that moves into a block meanwhile is not missed.
 void search_requests::find_words(const page_ptr& x, seq_t before) {
-  std::vector<query> lists;
+  auto from = room_.conversation->terms_from;
+  auto recent_from = from == 0 ? before : std::min(from, before);
+  std::vector<query> lists{{term_rows::lists(room_.id, recent_from, before)}};
   for_each_form(x->words, [&](auto&, uint64_t number) {
     lists.push_back({keys::postings(room_.id, number, before), limits::postings_per_page});
+    lists.push_back( // The first bitmap may have only later messages.
+      {term_rows::bitmaps_upto(room_.id, number, before - 1), limits::postings_per_page + 1});
   });
-  reads_.load_for(x->asked, std::move(lists), [this, x](const rows& found) {
-    std::vector<posting_list> terms;
+  reads_.load_for(x->asked, std::move(lists), [this, x, before](const rows& found) {
     auto list = found.results.begin();
+    for (auto& row : *list++)
+      if (has_all(x->words, term_rows::terms_in(row)))
+        x->recent.insert(term_rows::seq_of(row));
+    std::vector<posting_list> terms;
     const search_term* last = nullptr;
     for_each_form(x->words, [&](const search_term& term, uint64_t) {
-      if (std::exchange(last, &term) == &term)
-        terms.back().merge(list_of(*list++));
-      else
-        terms.push_back(list_of(*list++));
+      if (std::exchange(last, &term) != &term)
+        terms.emplace_back();
+      terms.back().merge(list_of(*list++));
+      terms.back().merge(list_of_bitmaps(*list++, before));
     });
     make_sure(x, in_all(terms));
   });
@@ -117,9 +147,9 @@ void search_requests::find_files(const page_ptr& x, seq_t before) {
     hits result{{}, room_.conversation->files_from};
     std::set<seq_t, std::greater<>> all;
     for (auto& list : found.results) {
-      std::ranges::transform(list, std::inserter(all, all.end()), seq_of_posting);
+      std::ranges::transform(list, std::inserter(all, all.end()), term_rows::seq_of);
       if (list.size() == most)
-        result.next = std::max(result.next, seq_of_posting(list.back()));
+        result.next = std::max(result.next, term_rows::seq_of(list.back()));
     }
     result.seqs.assign(all.begin(), all.upper_bound(result.next));
     look_at(x, std::move(result));
@@ -157,6 +187,7 @@ void search_requests::make_sure(const page_ptr& x, common_postings what) {
   for (auto seq : what.likely)
     for_each_form(x->words, [&](auto&, uint64_t number) {
       queries.push_back({keys::with_prefix(keys::posting(room_.id, number, seq))});
+      queries.push_back({term_rows::bitmap_with(room_.id, number, seq), 1});
     });
   reads_.load_for(x->asked, std::move(queries), [this, x, what](const rows& found) {
     hits sure{what.found, what.read_to};
@@ -164,7 +195,10 @@ void search_requests::make_sure(const page_ptr& x, common_postings what) {
     for (auto seq : what.likely) {
       std::set<const search_term*> there;
       for_each_form(x->words, [&](const search_term& term, uint64_t) {
-        if (!(row++)->empty())
+        auto& posting = *row++;
+        auto& bitmap = *row++;
+        if (!posting.empty()
+            || (!bitmap.empty() && (term_rows::bits_in(bitmap[0]) & term_rows::bit_of(seq)) != 0))
           there.insert(&term);
       });
       if (there.size() == x->words.terms().size())
@@ -175,6 +209,9 @@ void search_requests::make_sure(const page_ptr& x, common_postings what) {
 }
 
 void search_requests::look_at(const page_ptr& x, hits what) {
+  auto all = std::exchange(x->recent, {});
+  all.insert(what.seqs.begin(), what.seqs.end());
+  what.seqs.assign(all.begin(), all.upper_bound(what.next));
   auto& reader = *x->asked.from;
   std::erase_if(what.seqs, [&](seq_t seq) { return !room_.sees(reader, seq); });
   if (what.next <= std::max(room_.first(), visible_begin(room_.view_of(reader))))

@@ -6,6 +6,7 @@
 #include "actors/core/room/timeline/room_log.hpp"
 #include "schema/words/search_terms.hpp"
 
+#include <set>
 #include <vector>
 
 namespace parley::core {
@@ -36,6 +37,7 @@ private:
     unsigned rounds = 0;
     size_t bytes = 0;
     std::vector<frame> records{};
+    std::set<seq_t, std::greater<>> recent{}; ///< This round's hits in the term lists.
 
     bool has_filter() const noexcept {
       return sender || files != wire::file_filter::none;

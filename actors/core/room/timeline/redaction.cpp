@@ -2,9 +2,9 @@
 
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
-#include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "actors/core/timeline/present.hpp"
+#include "actors/core/timeline/term_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/rows/message_row.hpp"
@@ -117,10 +117,13 @@ void redaction::load(const std::vector<seq_t>& targets) {
 void redaction::load_results(const std::set<seq_t>& messages, known_rows rows) {
   std::set<sender_key> senders;
   std::vector<query> queries;
+  std::vector<query> bitmaps;
   for (auto& [at, row] : rows.messages)
     for (auto& bytes : messages_of(row)) {
       auto stored = wire::decode_server(bytes);
       auto& message = std::get<wire::message>(stored->body);
+      if (rows.reacted.contains(message.seq)) // It is a target, and not one of their edits.
+        add_bitmap_queries(room_, message, bitmaps);
       if (messages.contains(message.seq))
         if (senders.emplace(message.sender, message.device); message.counter != 0)
           add_named_result(room_.id, message, queries);
@@ -131,12 +134,18 @@ void redaction::load_results(const std::set<seq_t>& messages, known_rows rows) {
     rows_ = std::move(rows);
     return;
   }
-  reads_.load(std::move(queries),
-              [this, rows = std::move(rows)](const parley::rows& found) mutable {
-                for (auto& x : found.results)
-                  rows.results.insert(rows.results.end(), x.begin(), x.end());
-                rows_ = std::move(rows);
-              });
+  auto take = [this, first_bitmap = queries.size(),
+               rows = std::move(rows)](const parley::rows& found) mutable {
+    for (size_t i = 0; i < found.results.size(); ++i)
+      for (auto& row : found.results[i])
+        if (i < first_bitmap)
+          rows.results.push_back(row);
+        else
+          rows.bitmaps[row.key] = term_rows::bits_in(row);
+    rows_ = std::move(rows);
+  };
+  queries.insert(queries.end(), bitmaps.begin(), bitmaps.end());
+  reads_.load(std::move(queries), std::move(take));
 }
 
 // -- what it does -----------------------------------------------------------------------------
@@ -200,7 +209,7 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
     row = join_messages(messages);
     changed.insert(at);
   }
-  erase_terms(room_, log_, target, texts);
+  erase_terms(room_, log_, target, texts, rows.bitmaps);
   if (!files.empty())
     for (auto term : file_terms(wire::file_filter::any))
       log_.rows().erase(keys::posting(room_.id, term, target));

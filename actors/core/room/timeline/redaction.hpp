@@ -2,6 +2,7 @@
 
 #include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/push_notes.hpp"
+#include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/room/timeline/subjects.hpp"
 
 #include <map>
@@ -45,6 +46,7 @@ private:
     std::vector<row> results; ///< With digests of the messages.
     std::map<seq_t, std::vector<row>> reacted;
     std::map<key, uint64_t> gone;
+    term_bitmaps bitmaps;
     std::map<seq_t, seq_t> reply_before; ///< For each reply: the one before it in its thread, or 0.
   };
 

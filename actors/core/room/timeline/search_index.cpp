@@ -1,10 +1,12 @@
 #include "actors/core/room/timeline/search_index.hpp"
 
+#include "actors/core/timeline/term_rows.hpp"
 #include "schema/client/content.hpp"
+#include "schema/client/written_texts.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/words/search_terms.hpp"
 
-#include "schema/client/written_texts.hpp"
+#include <algorithm>
 #include <set>
 
 namespace parley::core {
@@ -37,6 +39,24 @@ void put_file_terms(room_state& room, room_log& log, seq_t seq, const wire::cont
   }
 }
 
+std::vector<uint64_t> numbers_of_terms(std::string_view text, bool prefixes) {
+  auto terms = terms_of(text, limits::terms_per_message, prefixes);
+  std::vector<uint64_t> result(terms.size());
+  std::ranges::transform(terms, result.begin(), number_of_term);
+  return result;
+}
+
+/// Erasing from a block takes a read for each term, so blocks have no long or disappearing texts.
+/// Retention would leave the bits of deleted messages.
+bool takes_term_list(const room_state& room, seq_t seq, std::string_view text) {
+  auto from = room.conversation->terms_from;
+  return seq > room.head && text.size() <= limits::block_indexed_bytes
+         && !room.conversation->is_disappearing()
+         && stricter(room.conversation->keep, room.rules.keep) == wire::retention{}
+         && (from == 0 || seq - from < limits::term_lists_per_conversation)
+         && room.rules.format >= record::format_with_term_blocks;
+}
+
 } // namespace
 
 /// DO NOT CHANGE: these terms are on disk. No word has their mark.
@@ -59,24 +79,51 @@ void put_terms(room_state& room, room_log& log, seq_t seq, const wire::content& 
     put_file_terms(room, log, seq, x);
   if (!room.rules.search)
     return;
-  for (size_t count = 0;
-       auto& term : terms_of(text_of(x), limits::terms_per_message, room.rules.search_prefixes)) {
+  auto text = text_of(x);
+  auto terms = numbers_of_terms(text, room.rules.search_prefixes);
+  if (!terms.empty() && takes_term_list(room, seq, text)) {
+    if (room.conversation->terms_from == 0) {
+      room.conversation->terms_from = seq;
+      log.put_conversation();
+    }
+    return log.rows().put(term_rows::list_key(room.id, seq),
+                          record::encode(record::term_list{std::move(terms)}));
+  }
+  for (size_t count = 0; auto term : terms) {
     if (++count % limits::terms_per_append == 0)
       log.flush();
-    log.rows().put(keys::posting(room.id, number_of_term(term), seq),
-                   record::encode(record::counter{1}));
+    log.rows().put(keys::posting(room.id, term, seq), record::encode(record::counter{1}));
   }
 }
 
+void add_bitmap_queries(const room_state& room, const wire::message& x, std::vector<query>& out) {
+  auto text = searched_text(x);
+  if (room.conversation->terms_from != 0 && text.size() <= limits::block_indexed_bytes)
+    for (auto term : numbers_of_terms(text, true))
+      out.push_back({term_rows::bitmap_with(room.id, term, x.seq), 1});
+}
+
 void erase_terms(const room_state& room, room_log& log, seq_t seq,
-                 const std::vector<std::string>& texts) {
-  std::set<uint64_t> numbers;
+                 const std::vector<std::string>& texts, term_bitmaps& bitmaps) {
+  std::set<uint64_t> terms;
   for (auto& text : texts)
-    for (auto& term :
-         terms_of(text, limits::terms_per_message, true)) // The option may be off by now.
-      numbers.insert(number_of_term(term));
-  for (auto number : numbers) {
-    log.rows().erase(keys::posting(room.id, number, seq));
+    for (auto term : numbers_of_terms(text, true)) // --search-prefixes may be off by now.
+      terms.insert(term);
+  if (auto from = room.conversation->terms_from; from != 0 && seq >= from)
+    log.rows().erase(term_rows::list_key(room.id, seq));
+  for (auto term : terms) {
+    log.rows().erase(keys::posting(room.id, term, seq));
+    auto range = term_rows::bitmap_with(room.id, term, seq);
+    if (auto at = bitmaps.lower_bound(range.from); at != bitmaps.end() && at->first < range.to) {
+      auto rest = at->second & ~term_rows::bit_of(seq);
+      log.rows().erase(at->first);
+      bitmaps.erase(at);
+      if (rest != 0) {
+        auto moved = term_rows::bitmap_key(room.id, term, term_rows::newest_in(rest, seq));
+        log.rows().put(moved, record::encode(record::counter{rest}));
+        bitmaps[moved] = rest;
+      }
+    }
     log.flush_if_complete();
   }
 }

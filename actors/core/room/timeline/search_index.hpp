@@ -2,14 +2,15 @@
 
 #include "actors/core/room/timeline/room_log.hpp"
 
+#include <map>
 #include <string>
 #include <vector>
 
 namespace parley::core {
 
-// Each term of a message has a row, in the message's own append:
-//
-//   term -> seqs, newest first
+// A message is indexed in its own append. core/timeline/term_rows.hpp describes the rows.
+
+using term_bitmaps = std::map<key, uint64_t>;
 
 /// Returns the terms of messages with such files. These have rows also without --search.
 std::vector<uint64_t> file_terms(wire::file_filter which);
@@ -22,9 +23,12 @@ std::string searched_text(const wire::message& x);
 /// nothing, because each hit is compared with the text.
 void put_terms(room_state& room, room_log& log, seq_t seq, const wire::content& x);
 
+/// Adds the queries for the bitmaps that erase_terms() needs, and updates, for this message.
+void add_bitmap_queries(const room_state& room, const wire::message& x, std::vector<query>& out);
+
 /// Of a message that is recalled. All of it is one append unless its edits were many and long;
 /// then a crash may leave words that find nothing until the recall comes again.
 void erase_terms(const room_state& room, room_log& log, seq_t seq,
-                 const std::vector<std::string>& texts);
+                 const std::vector<std::string>& texts, term_bitmaps& bitmaps);
 
 } // namespace parley::core

@@ -107,6 +107,8 @@ struct room_on_disk {
       droppable += x.droppable && !x.lazy;
       if (!x.what.empty())
         BOOST_REQUIRE(disk.write({&x.what, 1}).ok());
+    }
+    for (auto& x : out.appends) { // A commit may cause appends, which must not overtake these.
       if (holds_commits)
         held.push_back(x.number);
       else
