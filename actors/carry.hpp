@@ -83,8 +83,9 @@ inline void send_everybody_away(directory& from, const std::vector<listener_acto
     caf::anon_send(from.controller, drain{});
 }
 
-/// Sends to a journal or replica, but does not wake the journal's thread (storage/journal.cpp).
-void send_lazy_append(const journal_actor& to, append&& what);
+/// Sends a lazy append, or one that may wait. It does not wake the journal's thread
+/// (storage/journal.cpp).
+void send_deferred_append(caf::local_actor* sender, directory& dir, append&& what);
 
 namespace detail {
 
@@ -136,10 +137,10 @@ inline void carry_parcels(directory& to, std::vector<parcel>& all) {
 template <class Self>
 void carry(Self* self, directory& to, writer_id as, actions&& what) {
   for (auto& x : what.appends)
-    if (auto& journal = to.journals[x.group.value]; x.lazy)
-      send_lazy_append(journal, std::move(x));
+    if (x.lazy || x.may_wait)
+      send_deferred_append(self, to, std::move(x));
     else
-      detail::send_home(self, journal, std::move(x));
+      detail::send_home(self, to.journals[x.group.value], std::move(x));
   for (auto& x : what.loads)
     detail::send_home(self, to.reader_of(x, as), std::move(x));
   detail::carry_parcels(to, what.parcels);

@@ -354,12 +354,15 @@ inline room_rules rules_of_rooms(const directory& x) {
           .previews = x.previews != nullptr};
 }
 
+template <class Self>
+std::chrono::microseconds steady_now_of(Self* self) {
+  return duration_cast<std::chrono::microseconds>(self->clock().now().time_since_epoch());
+}
+
 /// Returns the time for a step. The steady time is virtual under the test coordinator.
 template <class Self>
 moment now_of(Self* self, time_us skipped = skipped_time) {
-  using namespace std::chrono;
-  return {real_clock() + skipped,
-          duration_cast<microseconds>(self->clock().now().time_since_epoch())};
+  return {real_clock() + skipped, steady_now_of(self)};
 }
 
 /// And what is to be believed of it, where something may end.

@@ -27,6 +27,9 @@ public:
     return std::max(longest_.exchange({}), began == time{} ? time{} : now - began);
   }
 
+  /// When a timer wakes the journal's thread for the appends that may wait.
+  std::atomic<time> wakes_at{};
+
   /// The node sets it while the disk is full. Only then does the journal set `has_expired_rows`.
   std::atomic<bool> disk_is_full{false};
 

@@ -181,14 +181,27 @@ unsigned journal_watch::look(const journal_actor& x) {
   return still_;
 }
 
-/// At the latest, journal_watch wakes the thread after a second.
-void send_lazy_append(const journal_actor& to, append&& what) {
-  using journal_type = std::remove_pointer_t<self_of<journal_actor, journal_state>>;
+/// For lazy appends, journal_watch wakes the thread after a second at the latest. All appends that
+/// may wait share one timer, whose empty append only wakes it.
+void send_deferred_append(caf::local_actor* sender, directory& dir, append&& what) {
+  auto& to = dir.journals[what.group.value];
   auto receiver = caf::actor_cast<caf::abstract_actor*>(to);
-  if (receiver == nullptr || &typeid(*receiver) != &typeid(journal_type))
-    return caf::anon_send(to, std::move(what));
-  static_cast<journal_type*>(receiver)->enqueue_deferred(
-    caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, std::move(what)));
+  if (receiver == nullptr)
+    return;
+  auto is_lazy = what.lazy;
+  auto letter = caf::make_mailbox_element(is_lazy ? nullptr : sender->ctrl(),
+                                          caf::make_message_id(), {}, std::move(what));
+  if (!receiver->getf(caf::abstract_actor::is_detached_flag)) // A replica.
+    return receiver->enqueue(std::move(letter), nullptr);
+  static_cast<self_of<journal_actor, journal_state>>(receiver)->enqueue_deferred(std::move(letter));
+  if (is_lazy)
+    return;
+  auto& wakes_at = dir.journal_gauges.wakes_at;
+  if (auto now = steady_now_of(sender); now >= wakes_at.load()) {
+    wakes_at = now + limits::shared_sync_wait;
+    caf::delayed_anon_send(to, limits::shared_sync_wait,
+                           append{.group = {}, .writer = {}, .what = {}, .lazy = true});
+  }
 }
 
 journal_actor::behavior_type journal(self_of<journal_actor, journal_state> self, directory_ptr dir,

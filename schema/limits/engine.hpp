@@ -63,6 +63,9 @@ inline constexpr unsigned cursor_writes_at_once = 2;
 /// Cursors wait so long for a sync or an entry of Raft's log that is made anyway.
 inline constexpr auto lazy_append_waits = 1s;
 
+/// On a single node, a read mark waits this long for a sync that another write needs anyway.
+inline constexpr auto shared_sync_wait = 10ms;
+
 /// A fact that was asked for and did not come is asked for again after this.
 inline constexpr auto ask_again_after = 2s;
 

@@ -295,9 +295,13 @@ void conversation_requests::write_box(const waiting_request& x, conversation_id 
   io_.commit_for(x, std::move(change), [this, x, id] {
     count_unread({id}, [this, x, id] {
       tell_devices(id, x.from->session);
-      show_state(x, id);
+      if (auto& known = state_.list.at(id); io_.appends() == 0 && known.is_counted())
+        io_.answer(x, describe(id, known));
+      else
+        show_state(x, id);
     });
   });
+  state_.out->appends.back().may_wait = wire::is_any<wire::read>(x.what.body);
 }
 
 void conversation_requests::show_state(const waiting_request& x, conversation_id id) {
