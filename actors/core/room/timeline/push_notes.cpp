@@ -73,9 +73,7 @@ void push_notes::plan(seq_t seq, time_us written) {
   constexpr std::chrono::microseconds longest_pause =
     limits::push_note_per_member * limits::notified_members;
   auto not_before = std::min(next_note_, room_.now.trusted() + longest_pause.count());
-  auto at = std::max({last_time_ + delay(), not_before, room_.now.trusted()});
-  std::ignore = log_.timers().add({at, 0, {record::task_kind::note}}, log_.rows());
-  log_.put_conversation();
+  log_.put_note_task(std::max({last_time_ + delay(), not_before, room_.now.trusted()}));
 }
 
 void push_notes::write_planned() {

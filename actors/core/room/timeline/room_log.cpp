@@ -179,6 +179,13 @@ void room_log::put_task(const timer_rows::task& x) {
     put_conversation();
 }
 
+void room_log::put_note_task(time_us at) {
+  auto is_only_task = room_.timer() == 0;
+  std::ignore = timers().add({at, 0, {record::task_kind::note}}, rows());
+  has_only_note_ = is_only_task;
+  put_conversation();
+}
+
 time_us room_log::put_expiry(user_id user) {
   std::chrono::microseconds life = std::chrono::seconds{room_.conversation->disappearing_for(user)};
   if (life.count() == 0)

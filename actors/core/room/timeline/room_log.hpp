@@ -111,7 +111,16 @@ public:
 
   /// The room's tasks. Its row has to be put after a change of the first one.
   timer_rows timers() {
+    has_only_note_ = false;
     return {room_.id, room_.conversation->timer};
+  }
+
+  /// Adds the task of a push note.
+  void put_note_task(time_us at);
+
+  /// Returns true if that is known to be the only task, so that it need not be read.
+  bool has_only_note() const noexcept {
+    return has_only_note_;
   }
 
   /// News for the shards of users, which the outbox relay delivers.
@@ -211,6 +220,7 @@ private:
   uint64_t appends_ = 0;
   uint64_t lazy_ = 0;    ///< The number of the last lazy append.
   uint64_t version_ = 0; ///< The last time that numbered an outbox row.
+  bool has_only_note_ = false;
   std::optional<pending_append> building_;
   fifo<pending_append> in_flight_;
 };

@@ -26,6 +26,11 @@ bool room_tasks::look() {
 }
 
 bool room_tasks::step() {
+  auto is_only_note = !found_ && log_.has_only_note() && room_.timer() <= room_.now.trusted();
+  if (is_only_note) {
+    found_.emplace();
+    due_ = {{room_.timer(), 0, {record::task_kind::note}}};
+  }
   if (!found_) {
     if (!reads_.hold_up() && log_.is_settled())
       reads_.load({log_.timers().next_tasks()}, [this](const rows& found) {
@@ -41,7 +46,10 @@ bool room_tasks::step() {
   if (!redaction_.know(expired))
     return false;
   do_due_tasks(expired);
+  auto may_wait = is_only_note && log_.building().answers.empty();
   log_.flush();
+  if (may_wait)
+    room_.out->appends.back().may_wait = true;
   redaction_.finish();
   found_.reset();
   is_due_ = std::exchange(due_, {}).size() == limits::tasks_at_once;

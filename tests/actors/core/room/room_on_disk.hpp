@@ -47,6 +47,7 @@ struct room_on_disk {
   std::vector<outbox_confirmed> confirmed;
   std::vector<file_job> files;
   size_t appends = 0;
+  size_t reads = 0;
   size_t droppable = 0;      ///< Appends, but for the lazy ones of cursors.
   size_t largest_append = 0; ///< As an entry of a log.
   uint64_t lives = 0;
@@ -115,6 +116,7 @@ struct room_on_disk {
         step(committed{x.number, ec::none});
     }
     for (auto& x : out.loads) {
+      ++reads;
       rows found{x.token, ec::none, {}};
       for (auto& query : x.queries)
         BOOST_REQUIRE(run_query(disk, query, found.results.emplace_back()).ok());

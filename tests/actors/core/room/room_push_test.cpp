@@ -73,6 +73,15 @@ BOOST_AUTO_TEST_CASE(after_the_delay_a_note_names_all_but_those_online_who_have_
   BOOST_TEST(room->timer() == 0);
 }
 
+BOOST_AUTO_TEST_CASE(a_note_that_is_the_only_task_needs_no_read_and_leaves_no_timer) {
+  write("ada", "words");
+  auto before = reads;
+  BOOST_TEST(notes_within(2 * limits::push_delay).size() == 1u);
+  BOOST_TEST(reads == before);
+  BOOST_TEST(rows_in(keys::tasks(id, 0, INT64_MAX)).empty());
+  BOOST_TEST(rows_in(keys::timers(shard_of(id), 0, INT64_MAX)).empty());
+}
+
 BOOST_AUTO_TEST_CASE(the_timer_is_in_the_append_of_the_message_and_outlives_a_crash) {
   holds_commits = true;
   say("ada", text("ada", "one"));
