@@ -37,6 +37,9 @@ inline constexpr size_t edits_per_message = 8;
 /// Results of requests that have a name which a room keeps in memory; others are read again.
 inline constexpr size_t named_results_in_memory = 4096;
 
+/// A room loads all such results of a sender who has fewer, and then needs no read for a new name.
+inline constexpr size_t named_results_scanned = 256;
+
 /// Messages that somebody changes or changed which a room keeps in memory, and
 /// members' reactions to them; others are read again.
 inline constexpr size_t revised_in_memory = 256;

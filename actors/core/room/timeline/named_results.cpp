@@ -34,9 +34,43 @@ void named_results::add_queries(const which& x, std::vector<query>& out) const {
     out.push_back(query::of_row(keys::named_result(room_.id, x.first, day, x.second)));
 }
 
-void named_results::look_up(const requests& x) {
-  if (!reads_rows())
+bool named_results::has_all_of(user_id user) const noexcept {
+  return user == complete_for_ && day_of(room_.now.trusted()) == scanned_day_;
+}
+
+/// Reads all results of a user, so that a new name needs no read. Most rooms have one such sender.
+void named_results::scan(user_id user) {
+  auto today = scanned_day_ = day_of(room_.now.trusted());
+  complete_for_ = {};
+  has_evicted_ = false;
+  key_range days{keys::named_result(room_.id, user, static_cast<day_t>(today - 1), 0),
+                 keys::named_result(room_.id, user, static_cast<day_t>(today + 1), 0)};
+  reads_.look_ahead({{days, limits::named_results_scanned}},
+                    [this, user, today](const rows& found) {
+                      if (found.results[0].size() == limits::named_results_scanned || has_evicted_
+                          || today != scanned_day_)
+                        return;
+                      for (auto& row : found.results[0])
+                        for (auto& result : record::decode_client_ids(row.value.bytes()))
+                          if (auto& known = results_[{user, result.counter}]; !known.is)
+                            known.is = result;
+                      complete_for_ = user;
+                    });
+}
+
+void named_results::evict() {
+  if (results_.size() <= limits::named_results_in_memory)
     return;
+  complete_for_ = {};
+  has_evicted_ = true;
+  forget_oldest(results_, limits::named_results_in_memory, log_.durable());
+}
+
+void named_results::look_up(const requests& x) {
+  if (!reads_rows() || has_all_of(x.from->user))
+    return;
+  if (!results_.empty() && day_of(room_.now.trusted()) != scanned_day_)
+    scan(x.from->user);
   std::vector<which> asked;
   std::vector<query> queries;
   for (auto& item : x.items)
@@ -56,7 +90,7 @@ bool named_results::know(user_id user, uint64_t name) {
     at->second.last_used = room_.now.steady;
     return true;
   }
-  if (!reads_rows())
+  if (!reads_rows() || has_all_of(user))
     return true;
   if (reads_.size() != 0)
     return false; // It is among what comes, perhaps.
@@ -77,7 +111,7 @@ void named_results::learn(const std::vector<which>& asked, const rows& found) {
         for (auto& result : record::decode_client_ids(row.value.bytes()))
           at->second.is = result;
   }
-  forget_oldest(results_, limits::named_results_in_memory, log_.durable());
+  evict();
 }
 
 client_ids::finding named_results::check(user_id user, uint64_t name, uint64_t digest) {
@@ -102,13 +136,14 @@ void named_results::add(const origin& from, record::client_id result) {
   known.is = result;
   known.last_append = pending.number;
   known.last_used = room_.now.steady;
+  evict();
 }
 
 void named_results::add_live(user_id user, const record::client_id& result) {
   auto& known = results_[{user, result.counter}];
   known.is = result;
   known.last_used = room_.now.steady;
-  forget_oldest(results_, limits::named_results_in_memory, log_.durable());
+  evict();
 }
 
 seq_t named_results::find(uint64_t name) const {

@@ -52,6 +52,9 @@ private:
   };
 
   bool reads_rows() const noexcept;
+  bool has_all_of(user_id user) const noexcept;
+  void scan(user_id user);
+  void evict();
   void add_queries(const which& x, std::vector<query>& out) const;
   void learn(const std::vector<which>& asked, const rows& found);
 
@@ -59,6 +62,9 @@ private:
   room_log& log_;
   lookups& reads_;
   std::map<which, cached<result>> results_;
+  user_id complete_for_; ///< `results_` has all of this user's that count on `scanned_day_`.
+  day_t scanned_day_ = 0;
+  bool has_evicted_ = false; ///< Since the last scan began.
 };
 
 } // namespace parley::core

@@ -51,6 +51,26 @@ BOOST_AUTO_TEST_CASE(a_repeat_gets_the_first_answer_also_from_a_later_life) {
   BOOST_TEST(history("bob").size() == 2u);
 }
 
+BOOST_AUTO_TEST_CASE(new_names_need_no_read_and_those_of_yesterday_are_still_repeats) {
+  sent(1, "old");
+  pass(24h);
+  wake();
+  sent(2, "new");
+  sent(3, "new");
+  auto before = reads;
+  BOOST_TEST(!sent(4, "new").repeated);
+  BOOST_TEST(sent(1, "old").repeated);
+  BOOST_TEST(reads == before);
+}
+
+BOOST_AUTO_TEST_CASE(more_names_than_fit_into_memory_are_all_recognized) {
+  for (uint64_t name = 1; name <= 4200; ++name, pass(1s))
+    sent(name, "text");
+  for (int life = 0; life < 2; ++life, wake())
+    for (uint64_t name : {1, 2, 3, 2000, 4200})
+      BOOST_TEST(sent(name, "text").repeated, name);
+}
+
 BOOST_AUTO_TEST_CASE(a_repeat_in_the_same_burst_is_one) {
   auto numbers = say_at_once("ada", {named(9, "one"), named(9, "one"), named(8, "two")});
   BOOST_TEST(seq_of(answer_to(numbers[0])) == 2u);
