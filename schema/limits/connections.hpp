@@ -56,7 +56,7 @@ inline constexpr size_t scheduler_messages = 64;
 /// Loaded into the cache before an actor runs: the parts of an inbox that a message needs.
 inline constexpr size_t actor_prefetch_bytes = 3456;
 /// Loaded before a session is handed a parcel: the size of its state.
-inline constexpr size_t session_prefetch_bytes = 1088;
+inline constexpr size_t session_prefetch_bytes = 704;
 
 /// After a round that has read so many sockets, more are likely to wait. CAF takes 64 at once.
 inline constexpr size_t busy_round_reads = 32;

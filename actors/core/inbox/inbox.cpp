@@ -24,8 +24,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
       rests_(state_, io_, cursors_, receipts_),
       conversations_(state_, io_, heads_, rests_, receipts_, presence_, pushes_),
-      contacts_(state_, io_, presence_), files_(state_, io_), copies_(state_, io_),
-      feed_(state_, io_, presence_, copies_),
+      contacts_(state_, io_, presence_),
       devices_(state_, io_, sessions_, [this](auto& which, ec why) { disconnect(which, why); }),
       quiet_(state_, io_, devices_),
       logins_(
@@ -33,17 +32,30 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
         [this](auto& x, origin&& caller, auto& known, auto token, auto resume) {
           welcome(x, std::move(caller), known, std::move(token), std::move(resume));
         }),
-      profile_(state_, io_, presence_),
-      closing_(state_, io_, devices_, contacts_,
-               [this](auto& which, ec why) { disconnect(which, why); }),
-      listing_(state_, io_), privacy_(state_, io_, presence_, receipts_, pushes_),
-      limits_(state_, io_, presence_), unlisted_(state_, io_),
-      erasing_(state_, io_, contacts_, copies_), settings_(state_, io_),
-      dispatcher_(state_, io_, settings_, copies_),
-      app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }),
-      id_secret_(state_, io_), finder_(state_, io_), keys_(state_, io_, presence_),
-      vault_(state_, io_), owners_(state_, io_) {
+      profile_(state_, io_, presence_), limits_(state_, io_, presence_), unlisted_(state_, io_),
+      app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }) {
   // nop
+}
+
+inbox::rare_parts::rare_parts(inbox& owner)
+    : files(owner.state_, owner.io_), copies(owner.state_, owner.io_),
+      feed(owner.state_, owner.io_, owner.presence_, copies),
+      closing(owner.state_, owner.io_, owner.devices_, owner.contacts_,
+              [&owner](auto& which, ec why) { owner.disconnect(which, why); }),
+      listing(owner.state_, owner.io_),
+      privacy(owner.state_, owner.io_, owner.presence_, owner.receipts_, owner.pushes_),
+      erasing(owner.state_, owner.io_, owner.contacts_, copies), settings(owner.state_, owner.io_),
+      dispatcher(owner.state_, owner.io_, settings, copies), id_secret(owner.state_, owner.io_),
+      finder(owner.state_, owner.io_), keys(owner.state_, owner.io_, owner.presence_),
+      vault(owner.state_, owner.io_), owners(owner.state_, owner.io_) {
+  files.allow(owner.file_rules_);
+  feed.keep(owner.keeps_notices_);
+}
+
+inbox::rare_parts& inbox::rare() {
+  if (!rare_)
+    rare_ = std::make_unique<rare_parts>(*this);
+  return *rare_;
 }
 
 // -- events -------------------------------------------------------------------------
@@ -71,7 +83,7 @@ void inbox::start(moment now, actions& out) {
           contacts_.when_known([] {}); // Reading them deletes it.
       }
     if (reads_settings_)
-      settings_.load(x.results[3]);
+      rare().settings.load(x.results[3]);
     load_list(x.results[1]);
   });
 }
@@ -164,13 +176,13 @@ void inbox::step(const rows& event, moment now, actions& out) {
 
 template <class Event>
 void inbox::take(Event&& x) {
-  if constexpr (requires { closing_.turns_away(x); })
-    if (closing_.turns_away(x))
+  if constexpr (requires { rare_->closing.turns_away(x); })
+    if (!state_.is_open() && rare().closing.turns_away(x))
       return;
   if constexpr (requires { this->on(std::forward<Event>(x)); })
     on(std::forward<Event>(x));
   else
-    ask_all([&x](auto&... parts) { return (taken_by(parts, x) || ...); });
+    ask_all([&x](auto&&... parts) { return (taken_by(parts, x) || ...); });
 }
 
 void inbox::on(requests&& x) {
@@ -209,7 +221,7 @@ bool inbox::has_policy(const waiting_request& x) {
 
 void inbox::decide(const waiting_request& x) {
   auto ask = [this, &x](auto& body) {
-    return ask_all([&](auto&... parts) { return (decided_by(parts, x, body) || ...); });
+    return ask_all([&](auto&&... parts) { return (decided_by(parts, x, body) || ...); });
   };
   if (!x.what.body.visit(ask))
     io_.refuse(x, ec::unsupported);
@@ -270,7 +282,8 @@ void inbox::on(const contact_news& x) {
     if (block_changed || state_.privacy().mention == wire::audience::contacts)
       pushes_.before_change_of_all();
     state_.list.forget_mentions();
-    closing_.go_on(id);
+    if (rare_)
+      rare_->closing.go_on(id);
   });
 }
 
@@ -280,7 +293,7 @@ void inbox::on(const token_news& x) {
   if (x.what.what == record::token_claim::verb::drop)
     pushes_.drop(x);
   else
-    owners_.take(x);
+    rare().owners.take(x);
 }
 
 /// An order that a slow link has kept must not touch a tenant that was resumed or made again.
@@ -339,9 +352,9 @@ std::chrono::microseconds inbox::next_deadline() const {
 
 bool inbox::idle(moment now) const {
   return loaded_ && tenant_.deadline() == never && state_.devices.empty() && io_.idle()
-         && files_.idle() && heads_.idle() && receipts_.idle() && cursors_.deadline() == never
-         && rests_.deadline() == never && presence_.idle() && pushes_.idle()
-         && now.steady >= forgotten_at();
+         && (!rare_ || rare_->files.idle()) && heads_.idle() && receipts_.idle()
+         && cursors_.deadline() == never && rests_.deadline() == never && presence_.idle()
+         && pushes_.idle() && now.steady >= forgotten_at();
 }
 
 /// Notifications may go on long after that. Their own deadlines and results bring the next step.
@@ -351,7 +364,7 @@ std::chrono::microseconds inbox::passivation_at() const noexcept {
 
 std::chrono::microseconds inbox::forgotten_at() const noexcept {
   return std::max({state_.last_used + limits::inbox_idle, logins_.guesses_forgotten_at(),
-                   copies_.needed_until()});
+                   rare_ ? rare_->copies.needed_until() : std::chrono::microseconds{}});
 }
 
 void inbox::fail(ec code) {

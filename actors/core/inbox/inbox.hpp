@@ -33,6 +33,7 @@
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/inbox/tenants/user_end.hpp"
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -59,7 +60,7 @@ public:
 
   /// What the operator allows; before anything else.
   void allow_files(const file_rules& x) noexcept {
-    files_.allow(x);
+    file_rules_ = x;
   }
 
   void rule_logins(const login_rules& x) noexcept {
@@ -85,8 +86,9 @@ public:
     rests_.begin_from(conversations);
   }
 
+  /// Before start().
   void keep_notices(bool yes) noexcept {
-    feed_.keep(yes);
+    keeps_notices_ = yes;
   }
 
   /// Before every step.
@@ -135,6 +137,28 @@ public:
   size_t open() const noexcept;
 
 private:
+  /// The parts that plain messages do not need. They are allocated together, on first use.
+  struct rare_parts {
+    explicit rare_parts(inbox& owner);
+
+    owned_files files;
+    held_copies copies;
+    notification_feed feed;
+    account_closing closing;
+    core::listing listing;
+    core::privacy privacy;
+    core::erasing erasing;
+    settings_commands settings;
+    dispatcher_requests dispatcher;
+    core::id_secret id_secret;
+    core::finder finder;
+    public_keys keys;
+    user_vault vault;
+    token_owners owners;
+  };
+
+  rare_parts& rare();
+
   void load_list(const std::vector<row>& found);
   void take_early_events();
   bool has_policy(const waiting_request& x);
@@ -150,9 +174,14 @@ private:
   /// Calls `f` with all parts that decide requests or take events.
   template <class F>
   auto ask_all(F f) {
-    return f(delivery_, conversations_, contacts_, presence_, files_, logins_, devices_, sessions_,
-             profile_, feed_, quiet_, closing_, listing_, privacy_, limits_, erasing_, settings_,
-             dispatcher_, app_users_, id_secret_, finder_, keys_, vault_, pushes_, tenant_, rests_);
+    auto lazily = [this](auto part) { return [this, part]() -> auto& { return rare().*part; }; };
+    return f(delivery_, conversations_, contacts_, presence_, lazily(&rare_parts::files), logins_,
+             devices_, sessions_, profile_, lazily(&rare_parts::feed), quiet_,
+             lazily(&rare_parts::closing), lazily(&rare_parts::listing),
+             lazily(&rare_parts::privacy), limits_, lazily(&rare_parts::erasing),
+             lazily(&rare_parts::settings), lazily(&rare_parts::dispatcher), app_users_,
+             lazily(&rare_parts::id_secret), lazily(&rare_parts::finder), lazily(&rare_parts::keys),
+             lazily(&rare_parts::vault), pushes_, tenant_, rests_);
   }
 
   // What concerns several parts.
@@ -227,28 +256,17 @@ private:
   conversation_rests rests_;
   conversation_requests conversations_;
   user_contacts contacts_;
-  owned_files files_;
-  held_copies copies_;
-  notification_feed feed_;
   known_devices devices_;
   quiet_logins quiet_;
   logins logins_;
   profile profile_;
-  account_closing closing_;
-  listing listing_;
-  privacy privacy_;
   daily_limits limits_;
   unlisted_limit unlisted_;
-  erasing erasing_;
-  settings_commands settings_;
-  dispatcher_requests dispatcher_;
   app_users app_users_;
-  id_secret id_secret_;
-  finder finder_;
-  public_keys keys_;
-  user_vault vault_;
-  token_owners owners_;
+  std::unique_ptr<rare_parts> rare_;
 
+  file_rules file_rules_;
+  bool keeps_notices_ = false;
   bool reads_settings_ = false;
   std::vector<inbox_event> early_; ///< What came before the list, or the policy, was loaded.
 };

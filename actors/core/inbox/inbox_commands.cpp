@@ -14,7 +14,8 @@ namespace parley::core {
 
 size_t inbox::footprint() const noexcept {
   constexpr size_t node = 32; // Of a table, besides what is in it.
-  auto bytes = sizeof(*this) + state_.devices.capacity() * sizeof(online_device)
+  auto bytes = sizeof(*this) + (rare_ ? sizeof(rare_parts) : 0)
+               + state_.devices.capacity() * sizeof(online_device)
                + state_.list.size() * (sizeof(list_entry) + sizeof(conversation_id) + node);
   for (auto& x : state_.devices)
     bytes += x.conversations.size() * (sizeof(device_progress) + sizeof(conversation_id) + node);
@@ -40,7 +41,7 @@ void inbox::on(const command& x) {
       execute(x.ticket, what);
       return true;
     }
-    return ask_all([&](auto&... parts) { return (executed_by(parts, x.ticket, what) || ...); });
+    return ask_all([&](auto&&... parts) { return (executed_by(parts, x.ticket, what) || ...); });
   });
   if (!decided)
     state_.out->outcomes.push_back({x.ticket, ec::unsupported});

@@ -70,13 +70,13 @@ void inbox_io::read_pages(key_range all, std::function<void(const std::vector<ro
 
 void inbox_io::hash(std::string password, std::string hash,
                     std::function<void(const hashed&)> then) {
-  hashes_[++tokens_] = std::move(then);
+  (*hashes_)[++tokens_] = std::move(then);
   state_.out->hashes.push_back({state_.id, tokens_, std::move(password), std::move(hash)});
 }
 
 void inbox_io::check_jwt(std::string token, std::string name,
                          std::function<void(const hashed&)> then) {
-  hashes_[++tokens_] = std::move(then);
+  (*hashes_)[++tokens_] = std::move(then);
   state_.out->hashes.push_back({state_.id, tokens_, std::move(token), {}, std::move(name)});
 }
 
@@ -203,7 +203,7 @@ void inbox_io::take(const rows& x) {
 }
 
 void inbox_io::take(const hashed& x) {
-  if (auto waiting = hashes_.extract(x.token); !waiting.empty())
+  if (auto waiting = hashes_->extract(x.token); !waiting.empty())
     waiting.mapped()(x);
 }
 
@@ -215,7 +215,7 @@ void inbox_io::fail(ec code) {
   concerned_.clear();
   loads_.clear();
   events_.clear();
-  hashes_.clear();
+  hashes_->clear();
 }
 
 } // namespace parley::core

@@ -2,13 +2,14 @@
 
 #include "actors/core/base/complaint.hpp"
 #include "actors/core/base/fifo.hpp"
+#include "actors/core/base/on_demand.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -103,11 +104,11 @@ public:
   }
 
   size_t hashes() const noexcept {
-    return hashes_.size();
+    return hashes_->size();
   }
 
   bool idle() const noexcept {
-    return in_flight_.empty() && loads_.empty() && hashes_.empty();
+    return in_flight_.empty() && loads_.empty() && hashes_->empty();
   }
 
 private:
@@ -129,9 +130,9 @@ private:
   std::vector<row> events_; ///< For the next append.
   time_us last_event_ = 0;
   fifo<concerned> concerned_; ///< By appends that may be refused.
-  std::unordered_map<uint64_t, std::function<void(const rows&)>> loads_;
+  std::map<uint64_t, std::function<void(const rows&)>> loads_;
   std::vector<uint64_t> elsewhere_; ///< The tokens of those among them that may fail.
-  std::unordered_map<uint64_t, std::function<void(const hashed&)>> hashes_;
+  on_demand<std::map<uint64_t, std::function<void(const hashed&)>>> hashes_;
 };
 
 } // namespace parley::core

@@ -79,7 +79,8 @@ void inbox::on(const membership_change& x) {
   auto untold = renamed || (goes_on && !enters) || (fresh && box.imported != 0);
   io_.commit(std::move(change), [this, confirm, id = x.conversation, untold] {
     confirm();
-    closing_.go_on(id);
+    if (rare_)
+      rare_->closing.go_on(id);
     forget_past();
     if (state_.devices.empty())
       return;

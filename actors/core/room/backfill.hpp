@@ -17,8 +17,8 @@ class backfill {
 public:
   backfill(room_state& room, room_log& log, lookups& reads);
 
-  bool is_owed() const noexcept {
-    return room_.conversation && needs_backfill(*room_.conversation) && !room_.rules.upgrading;
+  static bool is_owed(const room_state& room) noexcept {
+    return room.conversation && needs_backfill(*room.conversation) && !room.rules.upgrading;
   }
 
   /// Does nothing if it has begun.

@@ -3,7 +3,7 @@
 #include "actors/core/room/room_state.hpp"
 
 #include <functional>
-#include <unordered_map>
+#include <map>
 #include <vector>
 
 namespace parley::core {
@@ -66,8 +66,8 @@ private:
   room_state& room_;
   uint64_t tokens_ = 0;
   size_t loading_ = 0;
-  uint64_t elsewhere_ = 0;                        ///< The token of the last load from other shards.
-  std::unordered_map<uint64_t, pending> waiting_; ///< By token.
+  uint64_t elsewhere_ = 0;              ///< The token of the last load from other shards.
+  std::map<uint64_t, pending> waiting_; ///< By token.
 };
 
 } // namespace parley::core

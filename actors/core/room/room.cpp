@@ -29,39 +29,62 @@ void move_behind(std::vector<T>& all, std::vector<T>& more) {
 
 room::room(conversation_id id, writer_id writer, uint64_t epoch)
     : state_(id), reads_(state_), places_(state_, reads_), log_(state_, places_, writer, epoch),
-      checks_(state_), policies_(state_, log_, reads_, online_), end_(state_, log_, reads_, cases_),
+      checks_(state_), policies_(state_, log_, reads_, online_),
       member_keys_(state_, reads_, backlog_), results_(state_, log_, reads_), cursors_(state_),
       away_(state_, log_, online_), notes_(state_, log_, online_), kept_(state_, log_, reads_),
-      trail_(state_, log_, reads_, online_), pace_(state_, log_), cases_(state_, log_, reads_),
-      chores_(state_, log_, reads_, cases_), backfill_(state_, log_, reads_),
-      subjects_(state_, log_, reads_),
+      pace_(state_, log_), subjects_(state_, log_, reads_),
       redaction_(state_, log_, reads_, results_, subjects_, notes_),
       threads_(state_, log_, reads_, subjects_),
       sends_(state_, log_, checks_, results_, away_, notes_, online_, pace_, threads_),
-      growing_(state_, log_, results_, online_, pace_, sends_, threads_),
-      revisions_(state_, log_, reads_, subjects_, redaction_, checks_, results_, pace_, trail_,
-                 notes_),
-      contacts_(state_, log_, checks_), members_(state_, log_, checks_, trail_),
-      moderation_(state_, log_, checks_, trail_), settings_(state_, log_, kept_, trail_),
-      lists_(state_, log_, reads_), history_(state_, log_, reads_), search_(state_, log_, reads_),
-      files_(state_, log_, reads_), links_(state_, log_, reads_, checks_, members_, trail_),
-      reports_(state_, log_, reads_, checks_, cases_),
-      imports_(state_, log_, reads_, checks_, kept_, subjects_, threads_),
-      exports_(state_, log_, reads_), leases_(state_, log_, places_),
-      key_log_(state_, log_, reads_, checks_, sends_), pins_(state_, log_, subjects_),
-      reactions_(state_, log_, reads_), followers_(state_, log_, reads_, threads_, notes_),
-      disappearing_(state_, log_, sends_, key_log_),
-      tasks_(state_, log_, reads_, redaction_, notes_, backlog_), indexer_(state_, log_, reads_),
-      verdicts_(state_, log_, reads_, cases_),
-      wipes_(state_, log_, reads_,
-             [this](const origin& by, std::span<const seq_t> targets) {
-               return revisions_.recall_by_order(by, targets);
-             }),
-      rosters_(state_, log_, checks_, members_), rates_(state_, log_),
-      annotations_(state_, log_, subjects_, rates_), polls_(state_, log_, subjects_, rates_),
-      signals_(state_, log_, online_, rates_), reminders_(state_, log_, reads_, subjects_, rates_),
-      scheduled_(state_, log_, reads_, checks_, sends_, rates_) {
+      lists_(state_, log_, reads_), history_(state_, log_, reads_),
+      tasks_(state_, log_, reads_, redaction_, notes_, backlog_), indexer_(state_, log_, reads_) {
   // nop
+}
+
+room::rare_parts::rare_parts(room& owner)
+    : end(owner.state_, owner.log_, owner.reads_, cases),
+      trail(owner.state_, owner.log_, owner.reads_, owner.online_),
+      cases(owner.state_, owner.log_, owner.reads_),
+      chores(owner.state_, owner.log_, owner.reads_, cases),
+      backfill(owner.state_, owner.log_, owner.reads_),
+      growing(owner.state_, owner.log_, owner.results_, owner.online_, owner.pace_, owner.sends_,
+              owner.threads_),
+      revisions(owner.state_, owner.log_, owner.reads_, owner.subjects_, owner.redaction_,
+                owner.checks_, owner.results_, owner.pace_, trail, owner.notes_),
+      contacts(owner.state_, owner.log_, owner.checks_),
+      members(owner.state_, owner.log_, owner.checks_, trail),
+      moderation(owner.state_, owner.log_, owner.checks_, trail),
+      settings(owner.state_, owner.log_, owner.kept_, trail),
+      search(owner.state_, owner.log_, owner.reads_), files(owner.state_, owner.log_, owner.reads_),
+      links(owner.state_, owner.log_, owner.reads_, owner.checks_, members, trail),
+      reports(owner.state_, owner.log_, owner.reads_, owner.checks_, cases),
+      imports(owner.state_, owner.log_, owner.reads_, owner.checks_, owner.kept_, owner.subjects_,
+              owner.threads_),
+      exports(owner.state_, owner.log_, owner.reads_),
+      leases(owner.state_, owner.log_, owner.places_),
+      key_log(owner.state_, owner.log_, owner.reads_, owner.checks_, owner.sends_),
+      pins(owner.state_, owner.log_, owner.subjects_),
+      reactions(owner.state_, owner.log_, owner.reads_),
+      followers(owner.state_, owner.log_, owner.reads_, owner.threads_, owner.notes_),
+      disappearing(owner.state_, owner.log_, owner.sends_, key_log),
+      verdicts(owner.state_, owner.log_, owner.reads_, cases),
+      wipes(owner.state_, owner.log_, owner.reads_,
+            [this](const origin& by, std::span<const seq_t> targets) {
+              return revisions.recall_by_order(by, targets);
+            }),
+      rosters(owner.state_, owner.log_, owner.checks_, members), rates(owner.state_, owner.log_),
+      annotations(owner.state_, owner.log_, owner.subjects_, rates),
+      polls(owner.state_, owner.log_, owner.subjects_, rates),
+      signals(owner.state_, owner.log_, owner.online_, rates),
+      reminders(owner.state_, owner.log_, owner.reads_, owner.subjects_, rates),
+      scheduled(owner.state_, owner.log_, owner.reads_, owner.checks_, owner.sends_, rates) {
+  // nop
+}
+
+room::rare_parts& room::rare() {
+  if (!rare_)
+    rare_ = std::make_unique<rare_parts>(*this);
+  return *rare_;
 }
 
 // -- events -------------------------------------------------------------------------
@@ -87,7 +110,7 @@ void room::start(moment now, actions& out) {
 void room::step(room_event event, moment now, actions& out) {
   state_.now = now;
   state_.out = &out;
-  if (end_.has_begun())
+  if (is_ending())
     return take_while_ending(event);
   std::visit([this](auto& x) { on(std::move(x)); }, event);
   write_cursors();
@@ -101,7 +124,7 @@ void room::step(const committed& event, moment now, actions& out) {
   publish(news);
   if (event.code != ec::none)
     return fail(event.code);
-  if (end_.has_begun())
+  if (is_ending())
     return run();
   places_.announce(log_);
   kept_.go_on();
@@ -154,7 +177,7 @@ void room::load(const rows& found) {
     take_settings_row(found.results[7], state_.settings, *state_.out);
   places_.load(found.results.size() > 6 ? found.results[6] : std::vector<row>{});
   loaded_ = true;
-  auto early = std::exchange(early_, {});
+  auto early = std::move(*std::exchange(early_, {}));
   for (auto& [user, x] : early.wishes)
     on(x);
   for (auto& [user, x] : early.receipts)
@@ -218,7 +241,7 @@ void room::on(dispatch&& x) {
 void room::on(const subscribe& x) {
   away_.forget(x.user);
   if (!loaded_) {
-    early_.wishes.insert_or_assign(x.user, x);
+    early_->wishes.insert_or_assign(x.user, x);
     return;
   }
   auto member = state_.members.current(x.user);
@@ -227,7 +250,8 @@ void room::on(const subscribe& x) {
 }
 
 void room::on(const unsubscribe& x) {
-  early_.wishes.erase(x.user);
+  if (!loaded_)
+    early_->wishes.erase(x.user);
   if (!online_.remove(x.user))
     return;
   away_.note_gone(x.user);
@@ -238,7 +262,7 @@ void room::on(const unsubscribe& x) {
 
 void room::on(const receipt& x) {
   if (!loaded_) {
-    auto& latest = early_.receipts.try_emplace(x.user, x).first->second;
+    auto& latest = early_->receipts.try_emplace(x.user, x).first->second;
     latest.shown.merge(x.shown);
     latest.truly.merge(x.truly);
     latest.discreet = x.discreet;
@@ -255,7 +279,7 @@ void room::on(const ask_rest& x) {
   if (loaded_)
     decide_rest(x);
   else
-    early_.rests.insert_or_assign(x.told.user, x);
+    early_->rests.insert_or_assign(x.told.user, x);
 }
 
 void room::decide_rest(const ask_rest& x) {
@@ -276,10 +300,10 @@ void room::decide_rest(const ask_rest& x) {
 }
 
 void room::on(const wipe_order& x) {
-  if (wipes_.idle())
+  if (!has_wipes())
     before_chore_ = backlog_.size();
-  wipes_.take(x);
-  growing_.drop(*x.what);
+  rare().wipes.take(x);
+  rare().growing.drop(*x.what);
   run();
 }
 
@@ -287,7 +311,7 @@ void room::on(const place_order& x) {
   if (failed())
     return;
   if (!loaded_)
-    return early_.places.push_back(x);
+    return early_->places.push_back(x);
   places_.on(x, log_);
   log_.flush();
   places_.announce(log_);
@@ -308,13 +332,13 @@ void room::follow_end_order() {
   if (!is_here)
     log_.building().confirmed.push_back(order->confirms);
   else if (state_.tenant_policy.state() == wire::tenant_state::deleting)
-    end_.begin(*order);
+    rare().end.begin(*order);
 }
 
 /// All else comes again, to a later life that finds no conversation.
 void room::take_while_ending(room_event& x) {
   if (auto order = std::get_if<tenant_news>(&x))
-    end_.begin(*order);
+    rare().end.begin(*order);
   if (auto given = std::get_if<command>(&x))
     state_.out->outcomes.push_back({given->ticket, ec::unknown_conversation});
   if (auto asked = std::get_if<requests>(&x))
@@ -347,9 +371,10 @@ void room::on(const tick& x) {
   if (has_skipped || state_.now.steady >= places_.deadline())
     places_.tick(log_);
   sends_.tick();
-  if (!growing_.empty())
+  if (growing_messages() != 0)
     last_used_ = state_.now.steady;
-  growing_.tick(backlog_);
+  if (rare_)
+    rare_->growing.tick(backlog_);
   if (loaded_ && state_.now.steady >= kept_.deadline())
     kept_.look();
   if (tasks_.look())
@@ -361,7 +386,7 @@ void room::on(const tick& x) {
 /// A room that is about to be passivated asks whether its lazy appends are durable: its next life
 /// must find them.
 void room::write_cursors() {
-  if (failed() || end_.has_begun())
+  if (failed() || is_ending())
     return;
   if (state_.now.steady >= cursors_.deadline())
     cursors_.write(log_);
@@ -370,17 +395,17 @@ void room::write_cursors() {
 }
 
 std::chrono::microseconds room::next_deadline() const {
-  if (end_.has_begun())
-    return end_.deadline();
+  if (is_ending())
+    return rare_->end.deadline();
   return earliest(cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
-                  places_.deadline(), growing_.deadline(), tasks_.deadline(),
+                  places_.deadline(), rare_ ? rare_->growing.deadline() : never, tasks_.deadline(),
                   last_used_ + patience());
 }
 
 bool room::idle(moment now) const {
-  return loaded_ && !end_.has_begun() && !end_order_ && backlog_.empty() && log_.in_flight() == 0
+  return loaded_ && !is_ending() && !end_order_ && backlog_.empty() && log_.in_flight() == 0
          && !log_.ends_lazily() && reads_.size() == 0 && !kept_.owes_reclaiming()
-         && cursors_.size() == 0 && wipes_.idle() && !tasks_.is_due() && growing_.empty()
+         && cursors_.size() == 0 && !has_wipes() && !tasks_.is_due() && growing_messages() == 0
          && places_.deadline() == never && now.steady >= last_used_ + patience();
 }
 
@@ -396,26 +421,26 @@ std::chrono::microseconds room::patience() const {
 void room::run() {
   if (end_order_ && loaded_ && !failed())
     follow_end_order();
-  if (end_.has_begun()) {
+  if (is_ending()) {
     for (; !backlog_.empty(); backlog_.pop_front())
       log_.refuse(backlog_.front(), ec::unknown_conversation);
     log_.flush();
     if (!failed())
-      end_.is_done() ? fail(ec::retry) : end_.go_on();
+      rare().end.is_done() ? fail(ec::retry) : rare().end.go_on();
     return;
   }
   if (state_.due != 0 && !failed())
-    imports_.end_if_given_up();
+    rare().imports.end_if_given_up();
   while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy() && take_turn())
     log_.flush_if_complete();
   tasks_.follow_timer();
   log_.flush();
   if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
-    chores_.look(!kept_.owes_reclaiming());
+    rare().chores.look(!kept_.owes_reclaiming());
   if (state_.is_sealed() && !failed())
-    key_log_.trim();
-  if (backfill_.is_owed() && !failed())
-    backfill_.begin();
+    rare().key_log.trim();
+  if (backfill::is_owed(state_) && !failed())
+    rare().backfill.begin();
 }
 
 room::turn room::next_turn() const {
@@ -425,8 +450,8 @@ room::turn room::next_turn() const {
     return turn::tasks;
   if (block_indexer::is_due(state_) && !front_has_begun_)
     return turn::index;
-  return wipes_.idle() || backfill_.is_owed() || state_.is_importing() ? turn::requests
-                                                                       : turn::wipe;
+  return !has_wipes() || backfill::is_owed(state_) || state_.is_importing() ? turn::requests
+                                                                            : turn::wipe;
 }
 
 /// Chores and requests take turns: one step of a chore, then all requests that waited meanwhile.
@@ -446,7 +471,7 @@ bool room::take_turn() {
 bool room::step_chore() {
   if (turn_ == turn::tasks)
     return tasks_.step();
-  return turn_ == turn::index ? indexer_.step() : wipes_.step();
+  return turn_ == turn::index ? indexer_.step() : rare().wipes.step();
 }
 
 bool room::decide_next() {
@@ -462,9 +487,10 @@ bool room::decide_next() {
     decide(next);
   else
     return false;
-  if (!std::holds_alternative<wire::send>(next.what.body)) { // A send touches no cold part.
-    reminders_.next();
-    scheduled_.next();
+  if (rare_
+      && !std::holds_alternative<wire::send>(next.what.body)) { // A send touches no cold part.
+    rare().reminders.next();
+    rare().scheduled.next();
     redaction_.finish();
   }
   backlog_.pop_front();
@@ -490,7 +516,7 @@ complaint room::why_shut_out(const waiting_request& x) const {
 /// Whether all is known that the request needs; if not, its handler has asked for it.
 bool room::ready(const waiting_request& x) {
   auto ask = [this, &x](auto& body) {
-    return ask_all([&](auto&... parts) { return (is_ready(parts, x, body) && ...); });
+    return ask_all([&](auto&&... parts) { return (is_ready(parts, x, body) && ...); });
   };
   return policies_.ready(x) && x.what.body.visit(ask);
 }
@@ -502,7 +528,7 @@ void room::decide(const waiting_request& x) {
     if (auto wrong = policies_.why_closed(*x.from); wrong != ec::none)
       return log_.refuse(x, wrong);
   auto ask = [this, &x](auto& body) {
-    return ask_all([&](auto&... parts) { return (decided_by(parts, x, body) || ...); });
+    return ask_all([&](auto&&... parts) { return (decided_by(parts, x, body) || ...); });
   };
   auto head = state_.head;
   auto could = policies_.before(x);
@@ -518,7 +544,7 @@ void room::decide(const waiting_request& x) {
 void room::note_flagged(seq_t head_before) {
   auto words = std::exchange(state_.flagged, {});
   if (state_.head != head_before && log_.is_building() && !log_.building().messages.empty())
-    cases_.flag(log_.building().messages.back(), std::move(words));
+    rare().cases.flag(log_.building().messages.back(), std::move(words));
 }
 
 /// Of what is stored: then it gets its first answer, whatever the before-send hook says now.

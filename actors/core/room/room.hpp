@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/base/fifo.hpp"
+#include "actors/core/base/on_demand.hpp"
 #include "actors/core/room/additions/annotations.hpp"
 #include "actors/core/room/additions/polls.hpp"
 #include "actors/core/room/additions/reminders.hpp"
@@ -48,6 +49,7 @@
 #include "actors/core/room/timeline/room_tasks.hpp"
 
 #include <map>
+#include <memory>
 #include <vector>
 
 namespace parley::core {
@@ -123,6 +125,58 @@ public:
   }
 
 private:
+  /// The parts that plain messages do not need. They are allocated together, on first use.
+  struct rare_parts {
+    explicit rare_parts(room& owner);
+
+    conversation_end end;
+    moderation_log trail;
+    case_book cases;
+    housekeeping chores;
+    core::backfill backfill;
+    grow_requests growing;
+    revision_requests revisions;
+    contact_requests contacts;
+    member_requests members;
+    moderation_requests moderation;
+    settings_requests settings;
+    search_requests search;
+    file_requests files;
+    link_requests links;
+    report_requests reports;
+    import_requests imports;
+    export_requests exports;
+    lease_requests leases;
+    key_log_requests key_log;
+    pin_requests pins;
+    reaction_requests reactions;
+    thread_requests followers;
+    disappearing_requests disappearing;
+    case_commands verdicts;
+    core::wipes wipes;
+    roster_requests rosters;
+    addition_rates rates;
+    core::annotations annotations;
+    core::polls polls;
+    core::signals signals;
+    core::reminders reminders;
+    scheduled_messages scheduled;
+  };
+
+  rare_parts& rare();
+
+  bool is_ending() const noexcept {
+    return rare_ && rare_->end.has_begun();
+  }
+
+  bool has_wipes() const noexcept {
+    return rare_ && !rare_->wipes.idle();
+  }
+
+  size_t growing_messages() const noexcept {
+    return rare_ ? rare_->growing.size() : 0;
+  }
+
   /// What became durable together is told together: to tell users costs more than what there is to
   /// tell.
   struct untold {
@@ -177,10 +231,18 @@ private:
   /// Calls `f` with everything that decides requests.
   template <class F>
   auto ask_all(F f) {
-    return f(sends_, revisions_, contacts_, members_, moderation_, settings_, lists_, history_,
-             search_, files_, links_, reports_, trail_, growing_, imports_, exports_, leases_,
-             key_log_, pins_, reactions_, followers_, disappearing_, member_keys_, rosters_,
-             verdicts_, annotations_, polls_, signals_, reminders_, scheduled_);
+    auto lazily = [this](auto part) { return [this, part]() -> auto& { return rare().*part; }; };
+    return f(
+      sends_, lazily(&rare_parts::revisions), lazily(&rare_parts::contacts),
+      lazily(&rare_parts::members), lazily(&rare_parts::moderation), lazily(&rare_parts::settings),
+      lists_, history_, lazily(&rare_parts::search), lazily(&rare_parts::files),
+      lazily(&rare_parts::links), lazily(&rare_parts::reports), lazily(&rare_parts::trail),
+      lazily(&rare_parts::growing), lazily(&rare_parts::imports), lazily(&rare_parts::exports),
+      lazily(&rare_parts::leases), lazily(&rare_parts::key_log), lazily(&rare_parts::pins),
+      lazily(&rare_parts::reactions), lazily(&rare_parts::followers),
+      lazily(&rare_parts::disappearing), member_keys_, lazily(&rare_parts::rosters),
+      lazily(&rare_parts::verdicts), lazily(&rare_parts::annotations), lazily(&rare_parts::polls),
+      lazily(&rare_parts::signals), lazily(&rare_parts::reminders), lazily(&rare_parts::scheduled));
   }
 
   void release(pending_append& done, untold& news);
@@ -211,7 +273,6 @@ private:
   room_log log_;
   inbox_checks checks_;
   room_policies policies_;
-  conversation_end end_;
   std::unique_ptr<tenant_news> end_order_; ///< Until the tenant is known to be deleted.
   member_keys member_keys_;
   exactly_once results_;
@@ -220,50 +281,20 @@ private:
   absentees away_;
   push_notes notes_;
   retention_line kept_;
-  moderation_log trail_;
   room_pace pace_;
-  case_book cases_;
-  housekeeping chores_;
-  backfill backfill_;
 
   subjects subjects_;
   redaction redaction_;
   threads threads_;
   send_requests sends_;
-  grow_requests growing_;
-  revision_requests revisions_;
-  contact_requests contacts_;
-  member_requests members_;
-  moderation_requests moderation_;
-  settings_requests settings_;
   list_requests lists_;
   history_requests history_;
-  search_requests search_;
-  file_requests files_;
-  link_requests links_;
-  report_requests reports_;
-  import_requests imports_;
-  export_requests exports_;
-  lease_requests leases_;
-  key_log_requests key_log_;
-  pin_requests pins_;
-  reaction_requests reactions_;
-  thread_requests followers_;
-  disappearing_requests disappearing_;
   room_tasks tasks_;
   block_indexer indexer_;
-  case_commands verdicts_;
-  wipes wipes_;
-  roster_requests rosters_;
-  addition_rates rates_;
-  annotations annotations_;
-  polls polls_;
-  signals signals_;
-  reminders reminders_;
-  scheduled_messages scheduled_;
+  std::unique_ptr<rare_parts> rare_;
 
   bool reads_settings_ = false;
-  early_events early_;
+  on_demand<early_events> early_;
 };
 
 } // namespace parley::core

@@ -53,23 +53,25 @@ private:
 
 size_t room::footprint() const noexcept {
   constexpr size_t node = 48; // Of a tree or table, besides what is in it.
-  return sizeof(*this) + state_.members.members().size() * (sizeof(record::member) + node)
+  return sizeof(*this) + (rare_ ? sizeof(rare_parts) : 0)
+         + state_.members.members().size() * (sizeof(record::member) + node)
          + online_.size() * sizeof(user_id)
          + results_.senders().size()
              * (sizeof(exactly_once::sender) + node + 64 * sizeof(record::client_id))
          + subjects_.size() * (sizeof(record::revised) + node)
-         + growing_.size() * limits::text_bytes + backlog_.size() * sizeof(waiting_request)
+         + growing_messages() * limits::text_bytes + backlog_.size() * sizeof(waiting_request)
          + log_.in_flight() * sizeof(pending_append);
 }
 
 void room::on(const command& x) {
   if (!loaded_ && !failed()) {
-    if (early_.commands.size() < limits::backlog)
-      early_.commands.push_back(x);
+    if (early_->commands.size() < limits::backlog)
+      early_->commands.push_back(x);
     return;
   }
   auto& out = *state_.out;
-  auto is_of_case = [&](const auto& what) { return executed_by(verdicts_, x.ticket, what); };
+  auto verdicts = [this]() -> auto& { return rare().verdicts; };
+  auto is_of_case = [&](const auto& what) { return executed_by(verdicts, x.ticket, what); };
   if (!failed() && x.what->visit(is_of_case))
     return;
   if (!state_.conversation)

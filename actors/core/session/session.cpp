@@ -302,7 +302,7 @@ void session::route(request&& x) {
     user_ = std::get<user_id>(to);
     auto by_token = !login->token.empty();
     if (by_token && !host_.enter_logins()) {
-      held_login_ = inbox_mail{user_, requests{who_, {}, heard_at_}};
+      held_login_ = std::make_unique<inbox_mail>(inbox_mail{user_, requests{who_, {}, heard_at_}});
       std::get<requests>(held_login_->what).items.push_back(std::move(x));
       return;
     }
@@ -341,7 +341,7 @@ bool session::log_in_now() {
   if (!held_login_)
     return false;
   among_logins_ = true;
-  to_inboxes_.push_back(*std::exchange(held_login_, std::nullopt));
+  to_inboxes_.push_back(std::move(*std::exchange(held_login_, nullptr)));
   send_out();
   return true;
 }

@@ -12,6 +12,7 @@
 #include "schema/command.hpp"
 #include "schema/limits/requests.hpp"
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -157,12 +158,12 @@ private:
   wide_requests wide_;
   std::vector<room_mail> to_rooms_; ///< Of this step.
   std::vector<inbox_mail> to_inboxes_;
-  std::optional<inbox_mail> held_login_; ///< Until it is its turn.
-  std::vector<request> awaiting_;        ///< They need the id secret, and have taken credit.
-  std::string trusted_as_;               ///< If it has just logged in for requests only.
-  bool among_logins_ = false;            ///< Has a place among those that are on their way.
-  size_t on_their_way_ = 0;              ///< Parcels to be delivered.
-  std::vector<wire::dropped> dropped_;   ///< Of live rooms, and not told yet.
+  std::unique_ptr<inbox_mail> held_login_; ///< Until it is its turn.
+  std::vector<request> awaiting_;          ///< They need the id secret, and have taken credit.
+  std::string trusted_as_;                 ///< If it has just logged in for requests only.
+  bool among_logins_ = false;              ///< Has a place among those that are on their way.
+  size_t on_their_way_ = 0;                ///< Parcels to be delivered.
+  std::vector<wire::dropped> dropped_;     ///< Of live rooms, and not told yet.
   uint64_t addresses_told_ = 0;
   uint64_t rights_version_;    ///< Of the room types and profiles that the client is told of ...
   time rights_due_at_ = never; ///< ... then.

@@ -9,11 +9,11 @@ namespace parley::core {
 void listed_tenants::when_known(const waiting_request& x, const std::function<void()>& then) {
   if (!applies_to(*x.from))
     return then();
-  std::erase_if(tenants_,
+  std::erase_if(*tenants_,
                 [this](auto& y) { return state_.list.find(y.first) == state_.list.end(); });
   std::vector<conversation_id> unknown;
   for (auto& [id, entry] : state_.list)
-    if (!tenants_.contains(id))
+    if (!tenants_->contains(id))
       unknown.push_back(id);
   if (unknown.empty())
     return then();
@@ -34,7 +34,7 @@ void listed_tenants::load_batches(const waiting_request& x, std::vector<conversa
     if (found.code != ec::none)
       return io_.refuse(x, ec::retry);
     for (size_t i = 0; i < batch.size(); ++i) {
-      auto& tenant = tenants_[batch[i]];
+      auto& tenant = (*tenants_)[batch[i]];
       for (auto& row : found.results[i])
         if (auto room = record::decode<record::conversation>(row.value.bytes()))
           tenant = room->tenant;

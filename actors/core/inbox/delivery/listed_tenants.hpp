@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/on_demand.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 
 #include <functional>
@@ -25,8 +26,8 @@ public:
   bool is_visible(conversation_id id, const origin& to) const {
     if (!applies_to(to))
       return true;
-    auto at = tenants_.find(id);
-    return at != tenants_.end() && at->second == to.tenant;
+    auto at = tenants_->find(id);
+    return at != tenants_->end() && at->second == to.tenant;
   }
 
 private:
@@ -39,7 +40,8 @@ private:
 
   inbox_state& state_;
   inbox_io& io_;
-  std::map<conversation_id, std::optional<std::string>> tenants_; ///< None: it has no row.
+  /// A room without a row has no tenant.
+  on_demand<std::map<conversation_id, std::optional<std::string>>> tenants_;
 };
 
 } // namespace parley::core

@@ -26,12 +26,12 @@ void user_contacts::when_known(std::function<void()> then) {
 void user_contacts::load(const std::vector<row>& found) {
   for (auto& row : found)
     if (auto x = record::decode<record::contact>(row.value.bytes()))
-      book_.load(*std::move(x));
+      book_->load(*std::move(x));
   known_ = true;
-  book_.expire(state_.now.trusted());
+  book_->expire(state_.now.trusted());
   expect_next();
   effect change;
-  book_.forget(state_.id, state_.now.trusted(), change);
+  book_->forget(state_.id, state_.now.trusted(), change);
   if (!change.empty())
     io_.write_droppable(std::move(change));
   for (auto& then : std::exchange(waiting_, {}))
@@ -48,9 +48,9 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     auto news = x.what;
     auto was_blocked = people_.has_blocked(news.user);
     news.seen = news.blocked ? people_.last_seen_by(news.user) : 0;
-    auto known = book_.find(news.user);
+    auto known = book_->find(news.user);
     auto before = known != nullptr ? known->state : wire::contact_state::none;
-    if (book_.learn(news) == nullptr)
+    if (book_->learn(news) == nullptr)
       return io_.commit({}, confirm);
     people_.on(news);
     changed(was_blocked != news.blocked);
@@ -60,10 +60,10 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     if (was_blocked != news.blocked && state_.is_open() && !is_farewell(news))
       io_.tell_webhooks(news.blocked ? event_type::user_blocked : event_type::user_unblocked,
                         {{"other", news.name}});
-    auto who = book_.make_place_for(news.user, state_.now.trusted());
+    auto who = book_->make_place_for(news.user, state_.now.trusted());
     who.push_back(news.user);
     effect change;
-    book_.forget(state_.id, state_.now.trusted(), change);
+    book_->forget(state_.id, state_.now.trusted(), change);
     write(std::move(change), std::move(who), confirm);
   });
 }
@@ -71,12 +71,12 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
 /// Also shows them on all devices.
 void user_contacts::write(effect change, std::vector<user_id> who, std::function<void()> then) {
   for (auto user : who)
-    if (auto x = book_.find(user))
+    if (auto x = book_->find(user))
       change.put(keys::contact(state_.id, user), record::encode(*x));
   expect_next();
   io_.commit(std::move(change), [this, who = std::move(who), then = std::move(then)] {
     for (auto user : who)
-      if (auto x = book_.find(user); x != nullptr && !x->name.empty())
+      if (auto x = book_->find(user); x != nullptr && !x->name.empty())
         state_.show_everywhere({wire::encode_answer(0, show_contact(*x))});
     then();
   });
@@ -87,7 +87,7 @@ void user_contacts::decide(const waiting_request& x, const wire::change_contact&
     return io_.refuse(x, ec::unsupported); // All else is for the room of the chat.
   auto user = user_of(*normalize_name(body.name));
   when_known([this, x, user, text = std::string{body.text}] {
-    if (book_.remark(user, text) == nullptr)
+    if (book_->remark(user, text) == nullptr)
       return io_.refuse(x, ec::not_contact);
     write({}, {user}, [this, x, user] {
       io_.answer(x, wire::change{direct_conversation(state_.id, user), 0, false});
@@ -96,7 +96,7 @@ void user_contacts::decide(const waiting_request& x, const wire::change_contact&
 }
 
 void user_contacts::decide(const waiting_request& x, const wire::list_contacts& body) {
-  when_known([this, x, body] { io_.answer_from_memory(x, book_.page(body)); });
+  when_known([this, x, body] { io_.answer_from_memory(x, book_->page(body)); });
 }
 
 /// A service learns whom the user has blocked, and nothing else about the two.
@@ -104,7 +104,7 @@ void user_contacts::decide(const waiting_request& x, const wire::list_blocks& bo
   if (!state_.is_open())
     return io_.refuse(x, ec::unknown_user);
   when_known([this, x, body] {
-    auto page = book_.page({body.after, body.limit, wire::contact_list::blocked});
+    auto page = book_->page({body.after, body.limit, wire::contact_list::blocked});
     for (auto& one : page.contacts)
       one = {.user = one.user, .name = one.name, .blocked = true};
     io_.answer_from_memory(x, std::move(page));
@@ -114,8 +114,8 @@ void user_contacts::decide(const waiting_request& x, const wire::list_blocks& bo
 void user_contacts::forget_remarks(std::function<void()> then) {
   when_known([this, then = std::move(then)] {
     std::vector<user_id> who;
-    for (auto& [user, x] : book_)
-      if (!x.remark.empty() && book_.remark(user, {}) != nullptr)
+    for (auto& [user, x] : *book_)
+      if (!x.remark.empty() && book_->remark(user, {}) != nullptr)
         who.push_back(user);
     write({}, std::move(who), then);
   });
@@ -123,12 +123,12 @@ void user_contacts::forget_remarks(std::function<void()> then) {
 
 void user_contacts::tick() {
   if (state_.now.steady >= expire_at_)
-    write({}, book_.expire(state_.now.trusted()), [] {});
+    write({}, book_->expire(state_.now.trusted()), [] {});
 }
 
 void user_contacts::expect_next() {
   constexpr std::chrono::microseconds often = limits::wall_looked_at_every;
-  auto end = book_.next_end();
+  auto end = book_->next_end();
   std::chrono::microseconds due{end ? *end - state_.now.trusted() : 0};
   expire_at_ =
     end ? state_.now.steady + std::clamp(due, std::chrono::microseconds{0}, often) : never;

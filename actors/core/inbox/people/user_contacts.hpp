@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/on_demand.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/people/contact_book.hpp"
 #include "actors/core/inbox/people/presence.hpp"
@@ -32,13 +33,13 @@ public:
 
   /// Whether the list has no place for another one.
   bool is_full(wire::contact_list which, size_t most) const {
-    return book_.count(which) >= most;
+    return book_->count(which) >= most;
   }
 
   /// Whether `is` holds for one of them, once they are known.
   template <class Is>
   bool any(Is is) const {
-    return std::any_of(book_.begin(), book_.end(), [&is](const auto& x) { return is(x.second); });
+    return std::any_of(book_->begin(), book_->end(), [&is](const auto& x) { return is(x.second); });
   }
 
   /// Sets the deadline by the request that ends first.
@@ -57,7 +58,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;
-  contact_book book_;
+  on_demand<contact_book> book_;
   bool known_ = false;
   std::vector<std::function<void()>> waiting_; ///< Until they are known.
   std::chrono::microseconds expire_at_ = never;

@@ -69,7 +69,7 @@ bool redaction::know(std::span<const seq_t> targets) {
     return false;
   if (!rows_ && log_.is_settled())
     load(standing);
-  return rows_.has_value();
+  return rows_ != nullptr;
 }
 
 std::vector<seq_t> redaction::with_edits(seq_t target) {
@@ -131,7 +131,7 @@ void redaction::load_results(const std::set<seq_t>& messages, known_rows rows) {
   for (auto& [user, device] : senders)
     queries.push_back({keys::client_ids(room_.id, user, device)});
   if (queries.empty()) {
-    rows_ = std::move(rows);
+    rows_ = std::make_unique<known_rows>(std::move(rows));
     return;
   }
   auto take = [this, first_bitmap = queries.size(),
@@ -142,7 +142,7 @@ void redaction::load_results(const std::set<seq_t>& messages, known_rows rows) {
           rows.results.push_back(row);
         else
           rows.bitmaps[row.key] = term_rows::bits_in(row);
-    rows_ = std::move(rows);
+    rows_ = std::make_unique<known_rows>(std::move(rows));
   };
   queries.insert(queries.end(), bitmaps.begin(), bitmaps.end());
   reads_.load(std::move(queries), std::move(take));

@@ -6,7 +6,7 @@
 #include "actors/core/room/timeline/subjects.hpp"
 
 #include <map>
-#include <optional>
+#include <memory>
 #include <set>
 #include <span>
 #include <vector>
@@ -62,7 +62,7 @@ private:
   exactly_once& results_;
   subjects& subjects_;
   push_notes& notes_;
-  std::optional<known_rows> rows_;
+  std::unique_ptr<known_rows> rows_;
 };
 
 } // namespace parley::core

@@ -35,7 +35,7 @@ room_log::room_log(room_state& room, webhook_places& places, writer_id writer, u
 
 pending_append& room_log::building() {
   if (!building_) {
-    building_.emplace();
+    building_ = std::make_unique<pending_append>();
     building_->number = ++appends_;
   }
   return *building_;
@@ -274,8 +274,7 @@ void room_log::flush() {
   places_.cover(*building_);
   room_.out->appends.push_back({shard_of(room_.id), epoch_, writer_, building_->number,
                                 std::move(building_->what), building_->droppable});
-  in_flight_.push_back(*std::move(building_));
-  building_.reset();
+  in_flight_.push_back(std::move(building_));
 }
 
 void room_log::flush_if_complete() {
@@ -336,7 +335,7 @@ void room_log::put_results(pending_append& x) const {
 
 void room_log::fail(ec code) {
   for (auto& pending : in_flight_)
-    refuse_all_of(pending, code);
+    refuse_all_of(*pending, code);
   if (building_)
     refuse_all_of(*building_, code);
   in_flight_.clear();

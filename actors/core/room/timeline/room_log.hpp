@@ -9,7 +9,7 @@
 
 #include <functional>
 #include <map>
-#include <optional>
+#include <memory>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -69,7 +69,7 @@ public:
   }
 
   bool is_building() const noexcept {
-    return building_.has_value();
+    return building_ != nullptr;
   }
 
   /// Numbers a message or event and adds it. `at` is the time of one that is imported.
@@ -169,8 +169,8 @@ public:
   /// Calls `done` for each append up to `upto`, in order.
   template <class F>
   void release(uint64_t upto, F done) {
-    while (!in_flight_.empty() && in_flight_.front().number <= upto) {
-      done(in_flight_.front());
+    while (!in_flight_.empty() && in_flight_.front()->number <= upto) {
+      done(*in_flight_.front());
       in_flight_.pop_front();
     }
   }
@@ -198,7 +198,7 @@ public:
   }
 
   uint64_t durable() const noexcept {
-    return in_flight_.empty() ? appends_ - uint64_t{is_building()} : in_flight_.front().number - 1;
+    return in_flight_.empty() ? appends_ - uint64_t{is_building()} : in_flight_.front()->number - 1;
   }
 
   /// Returns true if the append with this number is durable, or if the number is 0.
@@ -221,8 +221,8 @@ private:
   uint64_t lazy_ = 0;    ///< The number of the last lazy append.
   uint64_t version_ = 0; ///< The last time that numbered an outbox row.
   bool has_only_note_ = false;
-  std::optional<pending_append> building_;
-  fifo<pending_append> in_flight_;
+  std::unique_ptr<pending_append> building_;
+  fifo<std::unique_ptr<pending_append>> in_flight_;
 };
 
 } // namespace parley::core
