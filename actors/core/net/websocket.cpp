@@ -26,6 +26,22 @@ size_t header_bytes(uint64_t payload) noexcept {
   return payload < 126 ? 2 : payload <= UINT16_MAX ? 4 : 10;
 }
 
+std::string unmasked(std::string_view payload, const char* mask) {
+  std::string result{payload};
+  auto bytes = result.data();
+  uint32_t key = 0;
+  std::memcpy(&key, mask, mask_bytes);
+  size_t i = 0;
+  for (uint32_t word = 0; i + mask_bytes <= payload.size(); i += mask_bytes) {
+    std::memcpy(&word, bytes + i, mask_bytes);
+    word ^= key;
+    std::memcpy(bytes + i, &word, mask_bytes);
+  }
+  for (; i < payload.size(); ++i)
+    bytes[i] = static_cast<char>(bytes[i] ^ mask[i % mask_bytes]);
+  return result;
+}
+
 } // namespace
 
 struct websocket_parsers::parser {
@@ -166,8 +182,38 @@ websocket::websocket(websocket_parsers& shared, websocket_kind kind)
 
 websocket::~websocket() = default;
 
+/// Takes a client's message if it is one complete and valid frame of less than 64 KiB, as nearly
+/// all are. wslay, which works byte by byte, reads everything else and reports all errors.
+bool websocket::take_whole_message(std::string_view& arrived, std::vector<char>& plain,
+                                   std::list<websocket_message>* messages) const {
+  if (parser_ || shared_.side != websocket_side::server || kind_ == websocket_kind::undecided
+      || arrived.size() < 2 + mask_bytes)
+    return false;
+  auto byte = [&arrived](size_t i) { return size_t{static_cast<uint8_t>(arrived[i])}; };
+  auto is_text = kind_ == websocket_kind::text;
+  auto is_compressed = messages != nullptr && (byte(0) & 0x40) != 0;
+  size_t first = (is_compressed ? 0xc0 : 0x80) | (is_text ? WSLAY_TEXT_FRAME : WSLAY_BINARY_FRAME);
+  auto size = byte(1) == (0x80 | 126) ? byte(2) << 8 | byte(3) : byte(1) & 0x7f;
+  auto header = header_bytes(size) + mask_bytes;
+  if (byte(0) != first || byte(1) != (0x80 | std::min<size_t>(size, 126))
+      || arrived.size() < header + size)
+    return false;
+  auto payload = unmasked(arrived.substr(header, size), &arrived[header - mask_bytes]);
+  if (is_text && !is_compressed && !is_utf8(payload))
+    return false;
+  arrived.remove_prefix(header + size);
+  if (messages != nullptr)
+    messages->push_back({std::move(payload), is_compressed, true});
+  else // A text takes the string's zero byte along.
+    plain.insert(plain.end(), payload.c_str(), payload.c_str() + size + is_text);
+  return true;
+}
+
 bool websocket::open(std::string_view arrived, std::vector<char>& plain, std::vector<char>& sealed,
                      std::list<websocket_message>* messages) {
+  while (take_whole_message(arrived, plain, messages))
+    if (arrived.empty())
+      return true;
   if (!parser_)
     parser_ = shared_.lend();
   auto& x = *parser_;

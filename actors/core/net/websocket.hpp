@@ -80,6 +80,8 @@ public:
   }
 
 private:
+  bool take_whole_message(std::string_view& arrived, std::vector<char>& plain,
+                          std::list<websocket_message>* messages) const;
   void append(uint8_t opcode, std::string_view payload, std::vector<char>& sealed) const;
 
   websocket_parsers& shared_;

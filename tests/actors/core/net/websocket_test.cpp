@@ -66,6 +66,19 @@ const std::vector<broken_rule> broken{
 
 BOOST_FIXTURE_TEST_SUITE(claims, websocket_fixture)
 
+BOOST_AUTO_TEST_CASE(a_message_is_the_same_wherever_its_bytes_are_split) {
+  for (size_t size : {0, 1, 5, 125, 126, 127, 300}) {
+    std::string payload;
+    while (payload.size() < size)
+      payload += static_cast<char>(payload.size());
+    auto bytes = client_frame(0x82, payload) + client_frame(0x82, "next");
+    for (size_t split = 1; split <= bytes.size(); ++split, heard.clear()) {
+      BOOST_REQUIRE(hear(bytes.substr(0, split)) && hear(bytes.substr(split)));
+      BOOST_TEST_REQUIRE(plain() == payload + "next");
+    }
+  }
+}
+
 BOOST_AUTO_TEST_CASE(binary_messages_are_a_stream_of_bytes) {
   auto bytes = client_frame(0x82, "ab") + client_frame(0x02, "cd") + client_frame(0x00, "")
                + client_frame(0x80, "ef") + client_frame(0x82, std::string(70'000, 'x'));
