@@ -169,7 +169,7 @@ void shard_state::arm(const Wake& x) {
 }
 
 void shard_state::handle(tick x) {
-  if (!x.skipped && !alarm_.rings(now_of(self).steady))
+  if (!x.skipped && !alarm_.rings(steady_now_of(self)))
     return;
   core->step(x);
   arm_timer();
@@ -180,7 +180,7 @@ void shard_state::arm_timer() {
   auto next = core->next_deadline();
   if (next == never)
     return;
-  auto now = now_of(self).steady;
+  auto now = steady_now_of(self);
   auto grain = limits::timer_grain;
   alarm_.set(self, (std::max(next, now) / grain + 1) * grain, now, tick{});
 }

@@ -11,6 +11,8 @@
 #include "schema/limits/http.hpp"
 #include "schema/limits/requests.hpp"
 
+#include <caf/io/scribe.hpp>
+
 #include <algorithm>
 
 namespace parley {
@@ -31,6 +33,7 @@ void session_state::start(caf::io::connection_handle connection, directory_ptr d
   id_ = dir_->next_session(thread);
   come_from(self->remote_addr(connection_));
   unsent_ = &self->wr_buf(connection_);
+  scribe_ = self->scribe_of(connection_);
   self->configure_read(connection_, caf::io::receive_policy::at_most(limits::session_read_bytes));
   auto& book = this->thread().sessions;
   book.open(id_, session_actor{self}, this);
@@ -76,6 +79,7 @@ io_thread& session_state::thread() const {
 
 void session_state::end() {
   unsent_ = nullptr;
+  scribe_ = nullptr;
   core->closed();
   --dir_->connections;
   self->quit();
@@ -165,7 +169,7 @@ void session_state::finish() {
 // -- the connection ---------------------------------------------------------------------
 
 session_state::time session_state::now() const {
-  return now_of(self).steady;
+  return steady_now_of(self);
 }
 
 void session_state::write(std::string_view bytes) {
@@ -179,7 +183,8 @@ void session_state::write(std::string_view bytes) {
 void session_state::flush() {
   if (web_ && unsent_ != nullptr)
     web_->flush(now(), *unsent_);
-  self->flush(connection_);
+  if (scribe_ != nullptr)
+    scribe_->flush();
 }
 
 size_t session_state::unread() const {

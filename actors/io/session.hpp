@@ -22,7 +22,7 @@ namespace parley {
 struct session_state : parcel_sink, core::session_host {
   static constexpr const char* name = "session";
 
-  explicit session_state(session_actor::broker_pointer self_ptr) : self(self_ptr) {
+  explicit session_state(observed<session_actor::broker_base>* self_ptr) : self(self_ptr) {
     // nop
   }
 
@@ -71,7 +71,7 @@ struct session_state : parcel_sink, core::session_host {
   void trace_answer(uint64_t request, ec outcome) override;
   void say_closed(ec why) override;
 
-  session_actor::broker_pointer self;
+  observed<session_actor::broker_base>* self;
   std::optional<core::session> core;
 
 private:
@@ -90,6 +90,7 @@ private:
 
   caf::io::connection_handle connection_;
   std::vector<char>* unsent_ = nullptr; ///< Of the connection, while it is open.
+  caf::io::scribe* scribe_ = nullptr;   ///< The same.
   directory_ptr dir_;
   session_id id_;
   core::address_limits::entry* address_ = nullptr;

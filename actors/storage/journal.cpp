@@ -64,7 +64,7 @@ void journal_state::flush_soon(std::chrono::microseconds sent_at) {
 void journal_state::flush_late() {
   if (!idle())
     return;
-  auto now = now_of(self).steady;
+  auto now = steady_now_of(self);
   if (now < flushes_at_)
     return;
   flushes_at_ = now + limits::lazy_append_waits;
@@ -81,7 +81,7 @@ void journal_state::flush() {
       note(disk->write({}, space));
     return;
   }
-  auto begun = now_of(self).steady;
+  auto begun = steady_now_of(self);
   if (std::exchange(awaited_, false) && oldest_.count() != 0)
     dir->meters.took(stage::journal, begun - oldest_);
   dir->journal_gauges.begin_write(begun);
@@ -93,7 +93,7 @@ void journal_state::flush() {
   if (!done.ok())
     log::error("event=write-refused code={} appends={} text={}", name_of(done.code),
                batch_.size() + behind_.size(), done.text);
-  auto took = now_of(self).steady - begun;
+  auto took = steady_now_of(self) - begun;
   dir->journal_gauges.end_write(took);
   dir->meters.took(stage::sync, took);
   dir->meters.add(counted::batches);
@@ -151,7 +151,7 @@ void journal_state::refuse_from_now_on(writer_id writer) {
 
 /// What such a writer has sent before it knows is here long before it is forgotten.
 void journal_state::refuse(writer_id writer) {
-  auto now = now_of(self).steady;
+  auto now = steady_now_of(self);
   if (now >= period_ends_at_) {
     refused_before_ = std::exchange(refused_, {});
     period_ends_at_ = now + limits::refused_writers_kept;

@@ -74,6 +74,13 @@ public:
     uses_slow_lane_.store(yes, std::memory_order_relaxed);
   }
 
+  /// For a broker that avoids CAF's lookup in each call. Null if the connection is closed.
+  template <class Handle>
+  caf::io::scribe* scribe_of(Handle connection) {
+    auto found = this->by_id(connection);
+    return found ? &*found : nullptr;
+  }
+
   /// Only take_letters calls it.
   void open_letters_with(letter_opener x) noexcept {
     open_letter_ = x;

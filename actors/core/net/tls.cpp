@@ -20,6 +20,12 @@ namespace parley::core {
 
 namespace {
 
+/// ERR_clear_error() visits all 16 slots of the queue, even if it is empty.
+void clear_errors() {
+  if (ERR_peek_error() != 0)
+    ERR_clear_error();
+}
+
 /// A record's at most (RFC 8446, 5.1).
 constexpr size_t record_bytes = 16 << 10;
 
@@ -397,7 +403,7 @@ bool tls::shake_hands() {
 bool tls::read_what_is_whole(std::vector<char>& plain) {
   std::array<char, record_bytes> record;
   while (!state_->bytes.arrived.empty() || SSL_has_pending(state_->connection) == 1) {
-    ERR_clear_error();
+    clear_errors();
     auto count = SSL_read(state_->connection, record.data(), record_bytes);
     if (count <= 0)
       return goes_on(count);
@@ -434,7 +440,7 @@ bool tls::write(std::string_view plain) {
   while (ready_ && !plain.empty()) {
     auto piece = plain.substr(0, record_bytes);
     plain.remove_prefix(piece.size());
-    ERR_clear_error();
+    clear_errors();
     if (!goes_on(SSL_write(state_->connection, piece.data(), static_cast<int>(piece.size()))))
       return false;
   }
