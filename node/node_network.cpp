@@ -44,6 +44,8 @@ status wait_for_own_name(const std::string& host) {
 
 node_network::node_network(const node_tls& tls, directory_ptr dir)
     : encrypted_(tls.enabled()), certificate_(tls), runtime_(runtime_for_nodes()) {
+  if (runtime_.actors().num_workers() == 1) // A slow read would stall the links either way.
+    runtime_.loop().run_actors_of(runtime_.actors());
   exchange_ = system().spawn(exchange, std::move(dir), started_);
 }
 
