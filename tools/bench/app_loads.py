@@ -204,18 +204,19 @@ def starts(side: Side, users: int, chats: int) -> Figures:
 
 
 def of_swarm(side: Side, size: Size, *options: str | int, node_count: int = 1) -> Figures:
-    def reading() -> tuple[float, float]:
+    def reading() -> tuple[float, float, dict[str, float]]:
         side.wait_for_others()
-        return side.deliveries(), side.cpu_microseconds()
+        return side.deliveries(), side.cpu_microseconds(), side.thread_microseconds()
     cluster = [side.add_node() for _ in range(node_count)]
     if node_count == 1:
         cluster[0].start()
     else:
         nodes.found(cluster)
         nodes.wait_for(cluster[0].is_led_as_wanted, "the leaders")
+    report = pathlib.Path(side.directory, "report.json")
     command = [built("parley-swarm"), "--connect", ",".join(f"ws://{x.clients}" for x in cluster),
                "--service-token", f"{cluster[0].data}/service.token", "--window", 1,
-               "--seconds", size.seconds + 300, *options]  # A signal ends it sooner.
+               "--json", report, "--seconds", size.seconds + 300, *options]  # A signal ends it.
     if has_changes(cluster[0]):  # The libraries of earlier builds acknowledge at once.
         command.append("--gather-acks")
     with subprocess.Popen(list(map(str, command)), stdout=subprocess.DEVNULL,
@@ -232,7 +233,10 @@ def of_swarm(side: Side, size: Size, *options: str | int, node_count: int = 1) -
             swarm.communicate()
     if swarm.returncode != 0 or after[0] == before[0]:
         sys.exit(f"the swarm has failed with {' '.join(map(str, options))}")
-    return {"µs": (after[1] - before[1]) / (after[0] - before[0])}
+    cpu = after[1] - before[1]
+    busiest = max(x - before[2].get(thread, 0) for thread, x in after[2].items())
+    return {"µs": cpu / (after[0] - before[0]), "% in one thread": 100 * busiest / cpu,
+            "µs median latency": json.loads(report.read_text())["latency_us"]["p50"]}
 
 
 def of_round(side: Side, node: Node, tokens: dict[str, str], mode: list[str], count: int,

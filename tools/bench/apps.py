@@ -21,10 +21,11 @@ from programs import built
 
 packages.install(["python3-websockets"])
 
+from app_heap import heap  # noqa: E402
 from app_loads import Figures, Size, backend_sends, of_swarm, starts, with_everything  # noqa: E402
 
 CORES = sorted(os.sched_getaffinity(0))
-SEARCH_BLOCK = 64  # Messages that a node indexes together. Fewer would hide that work.
+PER_CHAT = 256  # Messages. Fewer would hide the cost of indexing, ingestions and compactions.
 QUICK = Size(online=20, members=10, starters=6, many_chats=60, seconds=1)
 WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "start": lambda side, x: starts(side, x.starters, 50),
@@ -40,8 +41,9 @@ WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "lone-nodes": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json",
                                            "--rate", 200, node_count=3),
     "backend": backend_sends,
-    "everything": lambda side, x: with_everything(side, x.members, SEARCH_BLOCK),
+    "everything": lambda side, x: with_everything(side, x.members, PER_CHAT),
     "lone-all": lambda side, x: with_everything(side, 2 * x.members, 3, 800 * x.seconds),
+    "heap": heap,
 }
 
 

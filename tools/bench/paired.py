@@ -4,6 +4,7 @@ The speed of a shared machine changes from second to second. Builds that are mea
 seconds see the same speed, so the ratio of their CPU times stays stable.
 """
 import contextlib
+import pathlib
 import re
 import tempfile
 import threading
@@ -39,6 +40,14 @@ class Side:
 
     def cpu_microseconds(self) -> float:
         return sum(x.cpu_microseconds() for x in self.monitoring)
+
+    def thread_microseconds(self) -> dict[str, float]:
+        result = {}
+        for node in self.monitoring:
+            for thread in pathlib.Path(f"/proc/{node.process.pid}/task").iterdir():
+                with contextlib.suppress(OSError):  # It has ended.
+                    result[thread.name] = int((thread / "schedstat").read_text().split()[0]) / 1000
+        return result
 
     def deliveries(self) -> float:
         def of_node(address: str) -> float:
