@@ -388,9 +388,10 @@ void room::on(const tick& x) {
 void room::write_cursors() {
   if (failed() || is_ending())
     return;
-  if (state_.now.steady >= cursors_.deadline())
+  auto is_unused = state_.now.steady >= last_used_ + patience();
+  if (state_.now.steady >= cursors_.deadline() || is_unused)
     cursors_.write(log_);
-  if (log_.ends_lazily() && state_.now.steady >= last_used_ + patience())
+  if (log_.ends_lazily() && is_unused)
     log_.append_apart([] {});
 }
 
@@ -568,7 +569,7 @@ void room::release(pending_append& done, untold& news) {
     if (out.traces())
       out.tracer->note({state_.now.wall, state_.id, x.seq, passed::durable, {}, x.device});
     if (x.marks_read)
-      cursors_.note_sent(x.sender, x.seq);
+      cursors_.note_sent(x.sender, x.seq, online_);
   }
   move_behind(news.messages, done.messages);
   if (!done.removed.empty() || !done.shows.empty())

@@ -7,6 +7,17 @@
 
 namespace parley::core {
 
+namespace {
+
+bool is_last_seen_stale(const inbox_state& state) {
+  constexpr std::chrono::microseconds often = limits::last_seen_every;
+  auto since = state.account ? state.now.trusted() - state.account->last_seen : 0;
+  auto went_back = since < 0; // The clock.
+  return went_back || since >= often.count();
+}
+
+} // namespace
+
 cursor_writer::cursor_writer(inbox_state& state, inbox_io& io, online_sessions& sessions,
                              pushes& push)
     : state_(state), io_(io), sessions_(sessions), pushes_(push) {
@@ -26,10 +37,7 @@ void cursor_writer::write() {
   for (auto& [id, known] : state_.list)
     if (std::exchange(known.box_dirty, false) && state_.is_open()) // Else it may be erased.
       change.put(keys::mailbox(state_.id, id), record::encode(known.box));
-  constexpr std::chrono::microseconds often = limits::last_seen_every;
-  auto since = state_.account ? state_.now.trusted() - state_.account->last_seen : 0;
-  auto went_back = since < 0; // The clock.
-  if (!state_.devices.empty() && (went_back || since >= often.count()))
+  if (!state_.devices.empty() && is_last_seen_stale(state_))
     sessions_.note(change);
   if (state_.devices.empty())
     io_.write_droppable(std::move(change));
@@ -69,7 +77,8 @@ void cursor_writer::note_own(conversation_id id, list_entry& x, seq_t seq, ordin
     return;
   }
   x.box_dirty = true;
-  write_soon();
+  if (settles || state_.devices.empty() || is_last_seen_stale(state_))
+    write_soon();
 }
 
 void cursor_writer::tick() {

@@ -27,7 +27,8 @@ public:
   /// The device's cursor is no longer that of the conversation's rest.
   void end_holding(effect& what, device_id by, conversation_id id) const;
 
-  /// Users have read what they write.
+  /// Users have read what they write. The room tells that again after a crash, so the row can wait
+  /// for the next write.
   void note_own(conversation_id id, list_entry& x, seq_t seq, ordinal_t ordinal);
 
   void tick();

@@ -104,7 +104,8 @@ void delivery::offer(online_device& to, conversation_id id, const list_entry& x,
       announce(to, id, x, p, p.acked);
     if (p.acked == p.sent) {
       p.acked = message.seq;
-      cursors_.write_soon();
+      if (p.acked - p.written >= limits::cursor_write_every) // A lost one repeats no push.
+        cursors_.write_soon();
     }
     p.sent = message.seq;
     return;

@@ -42,7 +42,7 @@ bool member_cursors::learn_blocks(record::member& of, const receipt& x) const {
   return news;
 }
 
-void member_cursors::note_sent(user_id user, seq_t seq) {
+void member_cursors::note_sent(user_id user, seq_t seq, const audience& online) {
   auto member = room_.members.cursors_of(user);
   if (member == nullptr)
     return;
@@ -50,7 +50,10 @@ void member_cursors::note_sent(user_id user, seq_t seq) {
   member->shown.merge({seq, seq});
   for (auto& x : member->blocks)
     x.own.merge({seq, seq});
-  write_soon(user);
+  if (online.size() == 2 && room_.is_direct())
+    unwritten_.insert(user);
+  else
+    write_soon(user);
 }
 
 void member_cursors::write_soon(user_id user) {

@@ -23,7 +23,8 @@ public:
   const record::member* merge(const receipt& x);
 
   /// Senders have read what they send, for everybody to see.
-  void note_sent(user_id user, seq_t seq);
+  /// If both users of a chat are online, the row is written with the other's receipt.
+  void note_sent(user_id user, seq_t seq, const audience& online);
 
   /// Pushes the cursors of a member to those who may see them.
   void tell(user_id user, const audience& online) const;
