@@ -8,6 +8,15 @@ namespace parley::core {
 
 namespace {
 
+std::shared_ptr<const std::vector<user_id>> blocked_by(const record::member& x) {
+  if (x.blocks.empty())
+    return nullptr;
+  auto result = std::make_shared<std::vector<user_id>>();
+  for (auto& block : x.blocks)
+    result->push_back(block.user);
+  return result;
+}
+
 notes_found sort_out(const resting_rooms& asked, const std::vector<row>& notes) {
   notes_found result{asked.ticket};
   result.unchanged.reserve(asked.rooms.size());
@@ -106,7 +115,7 @@ void subscriptions::answered(const rows& found, actions& out) {
     for (auto& row : *next++)
       if (auto member = record::decode<record::member>(row.value.bytes())) {
         knows = member->joined == x.joined && member->left == 0;
-        answer.told = {x.user, member->shown, member->truly, member->discreet};
+        answer.told = {x.user, member->shown, member->truly, member->discreet, blocked_by(*member)};
         answer.revisions = member->hides;
       }
     answer.has_own = x.want_own;

@@ -41,8 +41,9 @@ void receipt_queue::note_delivered(conversation_id id, list_entry& x, seq_t seq)
 void receipt_queue::compare(conversation_id id, list_entry& x, const receipt& told) {
   auto now = make(x);
   auto known = told;
-  if (known.truly.merge(now.truly) || known.shown.merge(now.shown)
-      || known.discreet != now.discreet)
+  auto is_unblocked = [this](user_id user) { return !people_.has_blocked(user); };
+  if (known.truly.merge(now.truly) || known.shown.merge(now.shown) || known.discreet != now.discreet
+      || (told.blocked && std::ranges::any_of(*told.blocked, is_unblocked)))
     add(id, x);
   x.delivered = std::max(x.delivered, told.truly.delivered);
 }

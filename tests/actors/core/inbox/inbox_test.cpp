@@ -444,6 +444,13 @@ BOOST_AUTO_TEST_CASE(what_a_device_holds_is_delivered_though_the_room_lost_that)
   BOOST_TEST(receipts_of_room_0() == "8/0 ");
 }
 
+BOOST_AUTO_TEST_CASE(a_room_that_has_missed_the_end_of_a_block_gets_a_new_receipt) {
+  log_in(true, {});
+  auto blocked = std::make_shared<const std::vector<user_id>>(1, user_of("bob"));
+  learn_what_room_0_knows({.user = ada, .shown = {5, 0}, .blocked = blocked});
+  BOOST_TEST(receipts_of_room_0() == "5/0 ");
+}
+
 BOOST_AUTO_TEST_CASE(what_a_device_says_it_holds_is_delivered_up_to_the_head) {
   log_in(true, {{room_of(0), 77}});
   learn_what_room_0_knows({ada, {5, 0}});
