@@ -61,6 +61,8 @@ class Clusters(Rescues):
         for node in new:
             node.kill()
             self.offline("store", "check", operating.data_of(node))
+        stored = [self.offline("store", "stats", operating.data_of(x))["messages"] for x in new]
+        self.assertGreater(sorted(stored)[1], self.offline("store", "stats", into)["messages"])
         self.assert_refused("another cluster or incarnation", survivor, operating.data_of(new[0]))
 
     @unittest.skipUnless(LONG, "it is a campaign")

@@ -3,8 +3,10 @@
 #include "persistence/backup/node/backup_record.hpp"
 #include "persistence/data_key.hpp"
 #include "persistence/files/file_store.hpp"
+#include "persistence/log/tail_view.hpp"
 #include "persistence/message_rows.hpp"
 #include "persistence/rocks/rocks_store.hpp"
+#include "persistence/stand_alone.hpp"
 #include "persistence/store_check.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/codec.hpp"
@@ -36,10 +38,28 @@ struct store_words {
 
 /// The store of a node that is stopped, or of a backup.
 struct open_store {
+  std::unique_ptr<const row_view> applied; ///< Of a node of a cluster: the rows below `logged`.
+  std::shared_ptr<const tail> logged;
   std::unique_ptr<const row_view> rows;
   std::unique_ptr<const file_store> files;       ///< Null: they are not looked for.
   std::optional<record::node_identity> identity; ///< Of a node of a cluster.
 };
+
+/// A node of a cluster applies its Raft logs without a sync, so a crash may leave rows only there.
+status add_raft_logs(open_store& to) {
+  auto logged = std::make_shared<tail>();
+  for (uint8_t i = 0; i < shard_count; ++i) {
+    std::vector<effect> changes;
+    auto whole = true;
+    if (auto read = read_unapplied(*to.rows, {i}, changes, whole); !read.ok())
+      return read;
+    logged->add(changes);
+  }
+  to.logged = std::move(logged);
+  to.applied = std::move(to.rows);
+  to.rows = std::make_unique<tail_view>(std::span{&to.logged, 1}, tail::newest, *to.applied);
+  return {};
+}
 
 status open(const store_words& words, open_store& out) {
   std::string key;
@@ -56,7 +76,7 @@ status open(const store_words& words, open_store& out) {
   std::optional<std::string> row;
   auto read = read_row(*out.rows, keys::identity(), row);
   out.identity = row ? record::decode<record::node_identity>(*row) : std::nullopt;
-  return read;
+  return read.ok() && out.identity ? add_raft_logs(out) : read;
 }
 
 // -- all rows --------------------------------------------------------------------------------
