@@ -7,8 +7,8 @@
 #include <bit>
 #include <vector>
 
-// The rows of the search index (docs/decisions/0021-search.md). Each version of a message is in one
-// of three forms, which all have the key of a posting. DO NOT CHANGE: they are on disk.
+// The rows of the search index (docs/decisions/0097-search-blocks.md). Each version of a message is
+// in one of three forms, which all have the key of a posting. DO NOT CHANGE: they are on disk.
 //
 //   posting     term, seq     1: the message has the term
 //   term list   0, seq        all terms of a recent message

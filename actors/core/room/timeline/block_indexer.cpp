@@ -19,9 +19,10 @@ bool block_indexer::step() {
   put_bitmaps(*lists_);
   for (auto& list : *lists_)
     log_.rows().erase(list.key);
-  lists_.reset();
   from = end_;
-  log_.put_conversation();
+  if (!lists_->empty()) // Otherwise the stored value only widens scans.
+    log_.put_conversation();
+  lists_.reset();
   log_.flush();
   return true;
 }
