@@ -21,6 +21,7 @@ target_link_libraries(parley_settings PUBLIC parley_schema)
 parley_library(parley_inbox)
 parley_unit(parley_inbox inbox core/inbox/*.cpp core/inbox/delivery/*.cpp core/inbox/logins/*.cpp
   core/inbox/tenants/*.cpp)
+parley_unit(parley_inbox list core/inbox/list/*.cpp)
 parley_unit(parley_inbox people core/inbox/queries/*.cpp core/inbox/erasing/*.cpp core/inbox/nobody/*.cpp
   core/inbox/people/*.cpp core/inbox/push/*.cpp)
 target_link_libraries(parley_inbox PUBLIC parley_settings)

@@ -143,9 +143,10 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
       detail::send_home(self, to.journals[x.group.value], std::move(x));
   for (auto& x : what.loads)
     detail::send_home(self, to.reader_of(x, as), std::move(x));
-  detail::carry_parcels(to, what.parcels);
+  // Tells go first, so that an inbox gets them before any request that follows a response.
   for (auto& x : what.tells)
     caf::anon_send(to.shard(shard_of(x.to.front())), std::move(x));
+  detail::carry_parcels(to, what.parcels);
   detail::carry_mail<room_mails>(to, what.rooms);
   detail::carry_mail<inbox_mails>(to, what.inboxes);
   for (auto& x : what.relays)

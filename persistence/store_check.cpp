@@ -37,6 +37,9 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'B', is_a<record::counter>},
   {'C', [](std::string_view x) { return is_a<record::words>(x) || is_a<record::counter>(x); }},
   {'D', is_a<record::counter>},
+  {'4', is_a<record::counter>},
+  {'5', is_a<record::list_totals>},
+  {'6', is_a<record::counter>},
   {'E', is_a<record::evidence>},
   {'F', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
   {'G', is_a<record::key_log_entry>},
@@ -90,6 +93,8 @@ constexpr std::pair<char, decoder> decoders[] = {
 /// Of a Raft group, and of the node.
 constexpr std::pair<char, decoder> raft_decoders[] = {
   {'h', [](std::string_view x) { return raft::decode_hard_state(x).has_value(); }},
+  {'i', is_a<record::counter>},
+  {'x', is_a<record::counter>},
   {'l', [](std::string_view x) { return raft::decode_entry(x).has_value(); }},
   {'s', [](std::string_view x) { return raft::decode_snapshot(x).has_value(); }},
 };

@@ -225,6 +225,8 @@ struct Reaction $json("") {
   count @1 :UInt32;
   record @2 :UInt64;
   # The seq of the latest of these reactions, by which an admin recalls it, or 0 if it is unknown.
+  own @3 :Bool;
+  # The reader has this reaction. Only folded history sets it.
 }
 
 struct Annotation $shape("PictureAddress") {
@@ -439,7 +441,7 @@ struct Message $variant("body") $otherwise("unknown") $shape("MessageBody") {
   ordinal @2 :UInt64;
   # The number of messages up to this one, without events and changes. The unread count is the
   # ordinal of the last message minus the ordinal at the read cursor, without the messages between
-  # them that have disappeared or were erased.
+  # them that were recalled, hidden or deleted, and without the user's own.
   time @3 :Int64;
   # The time at which the node stored the message.
   sender @4 :Id $json("sender_id");
@@ -461,6 +463,9 @@ struct Message $variant("body") $otherwise("unknown") $shape("MessageBody") {
   apart @14 :Bool $optional;
   # The record belongs only to a thread. It does not raise the ordinal, and does not mark the
   # conversation as read.
+  keepsUnread @15 :Bool $optional;
+  # The record does not mark the conversation as read for its sender, who had not seen all messages
+  # before it. It is not unread for the sender either.
 }
 
 enum ErrorCode {
@@ -1897,6 +1902,12 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # the node also accepts tickets with a key that was derived from the device's token.
     tenant @11 :Text $sparse $optional;
     # The tenant in which a service of no tenant works. Over HTTP it is the header Parley-Tenant.
+    rowUpdates @12 :Bool $optional;
+    # The node pushes `conversations` with the rows whose counts or preview have changed by anything
+    # but a new message, and with the totals. It needs the feature `exact_list`.
+    maxBacklog @13 :UInt32 $optional;
+    # Where the device is more than this many records behind, the node pushes only the last one. With
+    # 0 it pushes all. It needs the feature `exact_list`.
   }
 
   struct Prove {
@@ -1955,6 +1966,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The counter of the previous message if that one may still be on its way, and otherwise 0. The
     # node refuses a message that overtook its predecessor with `outOfOrder`.
     content @4 :Content $flat;
+    unseenFrom @5 :UInt64 $optional;
+    # The first seq that the author had not seen when writing. Messages from there on stay unread.
+    # Without it, writing marks the whole conversation as read. It needs the feature `exact_list`.
   }
 
   struct Broadcast {
@@ -1999,6 +2013,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The counter of the previous message or change if that one may still be on its way, and
     # otherwise 0.
     what @3 :Revision $json("");
+    unseenFrom @4 :UInt64 $optional;
+    # The first seq that the author had not seen when writing. Messages from there on stay unread.
+    # Without it, writing marks the whole conversation as read. It needs the feature `exact_list`.
   }
 
   struct Hide {
@@ -2083,6 +2100,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     title @11 :Text $sparse $optional;
     # The page has only conversations whose title contains each of these words, whatever their case
     # and accents.
+    current @12 :Bool $optional;
+    # The list leaves out rooms that the user is no longer in. It needs the feature `exact_list`.
+    previews @13 :Bool $optional;
+    # Each row includes its `preview`. It needs the feature `exact_list`.
 
     enum Which $json("ConversationList") {
       # The conversations that a list has, and their order.
@@ -2136,6 +2157,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The page has only the replies in the thread whose root has this seq, and at most 64 of them.
     pinned @10 :Bool $optional;
     # The page has only pinned messages.
+    folded @11 :Bool $optional;
+    # The page has only the messages and events of the timeline, with the reader's own reactions. The
+    # records of edits, reactions and recalls are left out. It needs the feature `exact_list`.
   }
 
   struct SearchRequest $shape("PageBefore") {
@@ -3307,6 +3331,15 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Messages were edited, reacted to, erased or hidden since the cursor in `changedSince`.
     picture @23 :UInt64 $optional;
     # The seq by which `getFile` gets the room's picture. It changes with the picture.
+    preview @24 :Data $sparse $optional $form("message");
+    # The last message that the user can see, with its last edit and without reactions, if the
+    # request asked for it. In Cap'n Proto it is a framed ServerFrame.
+    revisedSeqs @25 :List(UInt64) $sparse $optional;
+    # With `revised`: no other messages have changed. Without this list, any message may have.
+    keptFrom @26 :UInt64 $optional;
+    # Retention has deleted the messages before this seq. Only the rows of a page have this field.
+    skipped @27 :Bool $optional;
+    # The node skips the records before `next` because of `maxBacklog`. Only a push has this field.
 
     enum Kind {
       # The kind of a conversation.

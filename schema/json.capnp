@@ -227,6 +227,8 @@ struct Shape {
     # The data that backends have added to the message. Only history has this field.
     tally @7 :Client.Tally $optional;
     # The state of its poll, once somebody has voted or ended it. Only history has this field.
+    ownReactions @8 :List(Text) $optional;
+    # The reader's own reactions. Only folded history has this field.
   }
 
   struct Revision {
@@ -452,10 +454,15 @@ struct MessagesRequest {
   # `data`, the profiles include the users' data.
   thread @8 :UInt64;
   # The page has only the replies in the thread whose root has this seq, and at most 64 of them.
+  folded @9 :Bool;
+  # The page has only the messages and events of the timeline, with the reader's own reactions. The
+  # records of edits, reactions and recalls are left out. It needs the feature `exact_list`.
 }
 
 struct RemovalRequest {
   for @0 :Scope;
+  unseenFrom @1 :UInt64;
+  # For a recall: the first seq that the user had not seen. Messages from there on stay unread.
 
   enum Scope $json("RemovalScope") {
     # The people for whom a message is removed.

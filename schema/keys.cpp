@@ -162,6 +162,39 @@ key hidden(conversation_id conversation, user_id user, seq_t seq) {
   return start(conversation, 'h').id(user).number(seq);
 }
 
+key uncounted(conversation_id conversation, user_id user, seq_t seq) {
+  return start(conversation, '6').id(user).number(seq);
+}
+
+key_range list_view(user_id user, uint32_t view, uint64_t from) {
+  auto prefix = start(user, '4');
+  for (auto shift : {24, 16, 8, 0})
+    prefix.byte(static_cast<uint8_t>(view >> shift));
+  auto result = with_prefix(prefix);
+  result.from.number(from);
+  return result;
+}
+
+key list_entry(user_id user, uint32_t view, uint64_t number, conversation_id conversation) {
+  return list_view(user, view, number).from.id(conversation);
+}
+
+uint64_t number_of_list_entry(std::string_view key) {
+  return seq_at_end(key.substr(0, key.size() - sizeof(conversation_id)));
+}
+
+key list_totals(user_id user, uint64_t scope) {
+  return start(user, '5').number(scope);
+}
+
+key_range list_views(user_id user) {
+  return with_prefix(start(user, '4'));
+}
+
+key_range list_totals(user_id user) {
+  return with_prefix(start(user, '5'));
+}
+
 key reply(conversation_id conversation, seq_t root, seq_t seq) {
   return start(conversation, 'P').number(root).number(seq);
 }
@@ -396,7 +429,7 @@ key cases_prefix() {
 
 std::vector<key_range> lesser_rows_of(conversation_id conversation) {
   std::vector<key_range> result;
-  for (auto kind : std::string_view{"mdierjwqhZPNYlLGsWF13"})
+  for (auto kind : std::string_view{"mdierjwqhZPNYlLGsWF136"})
     result.push_back(with_prefix(start(conversation, kind)));
   for (auto& range : own_events(conversation))
     result.push_back(range);
@@ -410,7 +443,7 @@ std::array<key_range, 2> own_events(conversation_id conversation) {
 
 std::vector<key_range> lesser_rows_of(user_id user) {
   std::vector<key_range> result;
-  for (auto kind : std::string_view{"bkvYXKAQJfUzguVF"})
+  for (auto kind : std::string_view{"bkvYXKAQJfUzguVF45"})
     result.push_back(with_prefix(start(user, kind)));
   return result;
 }
@@ -758,6 +791,7 @@ std::optional<place> place_of(std::string_view key) {
     case 'e':
     case 'q':
     case 'h':
+    case '6':
     case 'P':
     case 'Z':
     case '1':

@@ -20,6 +20,8 @@
 //                  Raft group keeps for itself; 255 is the node's own range
 //   kind, rest   = 'a' user                              Account
 //                | 'b' user conversation                 Mailbox
+//                | '4' user view number conversation     Counter (it is in that view of the list: 1)
+//                | '5' user scope                        ListTotals
 //                | 'k' user user                         Contact
 //                | 'v' user device conversation          Cursor
 //                | 'c' conversation                      Conversation
@@ -34,6 +36,7 @@
 //                | 'w' conversation user                 Outsider
 //                | 'q' conversation user seq             Mention
 //                | 'h' conversation user seq             Counter (the user hid it: 1)
+//                | '6' conversation user seq             Counter (the message is not unread for the user: 1)
 //                | 'Z' conversation seq                  Counter (a bit for each message up to seq that is gone)
 //                | 'P' conversation root seq             Counter (it is a reply in that thread: 1)
 //                | 'N' conversation user -root           Follower
@@ -91,6 +94,7 @@
 //   token                                     = 16 bytes: a hash of a push token
 //   tenant, type                              = 16 bytes: the inbox that owns its rows (tenants.hpp)
 //   tag                                       = 8 bytes: a tenant_tag() (tenants.hpp)
+//   view, scope                               = 4 and 8 bytes (core/inbox/list/list_layout.hpp)
 //   entry                                     = 1 byte: a keys::entry_kind; only a case has a seq
 //   device, seq, version, index, term, time   = 8 bytes
 //   label                                     = 16 bytes: a hash of a tenant, and of a tag or a room type
@@ -174,6 +178,8 @@ inline constexpr uint8_t raft_range = 128; ///< With the shard added.
 
 key account(user_id user);
 key mailbox(user_id user, conversation_id conversation);
+key list_entry(user_id user, uint32_t view, uint64_t number, conversation_id conversation);
+key list_totals(user_id user, uint64_t scope);
 key contact(user_id user, user_id other);
 key cursor(user_id user, device_id device, conversation_id conversation);
 key conversation(conversation_id conversation);
@@ -195,6 +201,7 @@ key reacted(conversation_id conversation, seq_t seq, user_id user);
 key outsider(conversation_id conversation, user_id user);
 key mention(conversation_id conversation, user_id user, seq_t seq);
 key hidden(conversation_id conversation, user_id user, seq_t seq);
+key uncounted(conversation_id conversation, user_id user, seq_t seq);
 key reply(conversation_id conversation, seq_t root, seq_t seq);
 
 /// The seqs that share a row of gone messages, one for each bit of its number. The key has the last
@@ -339,6 +346,14 @@ key_range everything(group_id group);
 
 /// All rows that begin with `prefix`.
 key_range with_prefix(const key& prefix);
+
+/// The entries of a view from the number `from` on, and the number in the key of one.
+key_range list_view(user_id user, uint32_t view, uint64_t from = 0);
+uint64_t number_of_list_entry(std::string_view key);
+
+/// All views of a user's list, and all its totals.
+key_range list_views(user_id user);
+key_range list_totals(user_id user);
 
 key_range mailboxes(user_id user);
 key_range contacts(user_id user);

@@ -69,6 +69,8 @@ struct Origin $rule("derive_caller_kind") {
   # The fingerprint of the credential. Release 0.4.0 sets it only for the user `service`.
   signer @20 :UInt64;
   # The name of the cluster key behind its tickets; 0: there is none.
+  rowUpdates @21 :Bool;
+  maxBacklog @22 :UInt32;
 
   enum Verdict {
     none @0;
@@ -120,6 +122,7 @@ struct Subscribe {
   epoch @2 :UInt64;
   joined @3 :UInt64;
   once @4 :Bool;
+  ticket @5 :Int64;
 }
 
 struct Unsubscribe {
@@ -133,6 +136,7 @@ struct AskRest {
   seq @2 :UInt64;
   revisions @3 :UInt64;
   told @4 :Receipt;
+  first @5 :UInt64;
 }
 
 struct RestDecided {
@@ -328,6 +332,8 @@ struct Head {
   ownOrdinal @6 :UInt64;
   time @7 :Int64;
   revisions @8 :UInt64;
+  first @9 :UInt64;
+  ticket @10 :Int64;
 }
 
 struct ToCourier {
@@ -346,6 +352,7 @@ struct Tell $byHand {
     # ServerFrames with one message each, consecutive.
     show @3 :Data;
     # A ServerFrame for every device.
+    rowChanged @6 :Void;
   }
   droppable @4 :Bool;
   live @5 :Bool;

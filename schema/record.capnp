@@ -66,6 +66,10 @@ struct Account {
     # Its entry in the user's UserKeys counts.
     derivesTicketKey @13 :Bool;
     # Its client may derive the key of tickets from its token.
+    seededAt @14 :UInt64;
+    # The device starts at the head of each rest up to this number.
+    checkedUpto @15 :UInt64;
+    # The device lacks no message of the resting conversations up to this number.
   }
 
   struct Key {
@@ -120,6 +124,7 @@ struct Account {
   # The token that nodes write to service.token, once that was renewed.
   earlierTokens @32 :List(Data) $sparse;
   # The hashes of tokens that still log in as the device of renewedToken.
+  listIndex @33 :ListIndex $sparse;
 
   struct ListLog {
     # Each change of the conversation list gets a version when a request for changes finds it.
@@ -132,6 +137,8 @@ struct Account {
   struct Removal {
     conversation @0 :Id;
     version @1 :UInt64;
+    tenant @2 :UInt64;
+    # As in Mailbox.
   }
 }
 
@@ -250,6 +257,7 @@ struct Conversation $rule("open_implies_access") {
   listedUpto @53 :Id $sparse;
   filesFrom @54 :UInt64;
   termsFrom @55 :UInt64;
+  recent @56 :RecentRevisions $sparse;
 
   struct Disappearing {
     user @0 :Id;
@@ -408,6 +416,16 @@ struct Member $rule("truly_covers_shown") {
   # The member's inbox does not ask for the head, so the next change leaves a note.
   hasNote @29 :Bool;
   threadsRead @30 :UInt64;
+  own @31 :Own $sparse;
+
+  struct Own {
+    # Changes that concern only this member's row of the list.
+    seen @0 :UInt64;
+    seenOrdinal @1 :UInt64;
+    # The last record that the member had seen when writing with `unseenFrom`.
+    hidden @2 :RecentRevisions $sparse;
+    # Its revisions are the sum of the room's `revisions` and of `hides`.
+  }
 
   struct Blocked {
     # Another member, and how far each of the two was when the room learned of the block.
@@ -680,6 +698,45 @@ struct Picture {
   bytes @0 :Data;
 }
 
+struct ListIndex {
+  # The state of the index of a user's resting conversations.
+  incarnation @0 :UInt32;
+  # A digest. The index is valid only in this incarnation, because a restored room may be older.
+  firstRest @1 :UInt64;
+  lastRest @2 :UInt64;
+  # The numbers of the rests in this index.
+  shards @3 :UInt64;
+  # Bit n: shard n may have change notes.
+  places @4 :List(UInt64) $sparse;
+  # The number of rests for each Mailbox.Place.
+  privacy @5 :UInt64;
+  blocks @6 :UInt64;
+  # Digests of what receipts depend on.
+  swept @7 :UInt64;
+  staleChats @8 :UInt64;
+  staleRooms @9 :UInt64;
+  # The rests after `swept` and up to these numbers have outdated receipts.
+}
+
+struct ListTotals {
+  # Sums over the rests of one scope. Each list has one element for each group.
+  conversations @0 :List(UInt64);
+  unread @1 :List(UInt64);
+  mutedUnread @2 :List(UInt64);
+}
+
+struct RecentRevisions {
+  # The messages that were changed last.
+  entries @0 :List(Entry);
+  completeAfter @1 :UInt64;
+  # The entries cover all revisions after this one.
+
+  struct Entry {
+    seq @0 :UInt64;
+    revision @1 :UInt64;
+  }
+}
+
 struct Mailbox {
   # A conversation in a user's list, in the user's shard.
   kind @0 :Conversation.Kind;
@@ -700,38 +757,59 @@ struct Mailbox {
   imported @12 :UInt64;
   # No device is pushed anything up to this seq.
   sealed @13 :Bool;
-  rest @14 :Rest $sparse;
+  restOfFormat12 @14 :Data $member("");
+  # A struct that is no longer read.
   stamp @15 :Stamp $sparse;
   picture @16 :UInt64;
+  rest @17 :Rest $sparse;
+  large @18 :Bool;
+  # The room has refused a rest.
+  addedByPerson @19 :Bool;
+  # Before format 13, `guest` was also set for memberships that a backend made.
+  tenant @20 :UInt64;
+  # In the list of a service without a tenant: the room's tenant (list_layout.hpp); 0: not known.
+
+  enum Place {
+    chat @0;
+    room @1;
+    guestRoom @2;
+    past @3;
+  }
 
   struct Rest {
-    # How the conversation stood when the inbox asked its room for a note of the next change.
-    state @0 :State;
-    incarnation @1 :UInt32;
-    # A digest. A restored room may be older than this row.
-    seq @2 :UInt64;
-    ordinal @3 :UInt64;
-    time @4 :Int64;
-    revisions @5 :UInt64;
-    delivered @6 :UInt64 $member("shown.delivered");
-    read @7 :UInt64 $member("shown.read");
-    trulyDelivered @8 :UInt64 $member("truly.delivered");
-    trulyRead @9 :UInt64 $member("truly.read");
-    discreet @10 :Bool;
-    # These five are the receipt that the room has stored.
-    wrote @11 :Bool;
-    counted @12 :Bool;
-    # No unread message mentions the user, and `gone` of them were erased.
-    gone @13 :UInt32;
-    holders @14 :List(UInt64) $sparse;
-    # The devices whose cursors are at `seq`.
+    # The state of the conversation when it was last entered in the index.
+    number @0 :UInt64;
+    # It rises with each rest of the user.
+    seq @1 :UInt64;
+    ordinal @2 :UInt64;
+    time @3 :Int64;
+    revisions @4 :UInt64;
+    first @5 :UInt64;
+    delivered @6 :UInt64;
+    wrote @7 :Bool;
+    preview @8 :UInt64;
+    # The user can see no later message.
+    unread @9 :UInt64;
+    muted @10 :Bool;
+    group @11 :UInt8;
+    place @12 :Place;
+    active @13 :Int64;
+    since @14 :Int64;
+    changed @15 :UInt64;
+    scopes @16 :List(UInt64);
+    starts @17 :List(Start) $sparse;
+  }
 
-    enum State {
-      ended @0;
-      asked @1;
-      granted @2;
-      refused @3;
-    }
+  struct Start {
+    # The cursor of a device that has no row of its own.
+    device @0 :UInt64;
+    seq @1 :UInt64;
+  }
+
+  struct Checkpoint {
+    # A cursor before this version of the list has seen at least this many revisions.
+    version @0 :UInt64;
+    revisions @1 :UInt64;
   }
 
   struct Stamp {
@@ -741,6 +819,7 @@ struct Mailbox {
     changed @2 :UInt64;
     revised @3 :UInt64;
     # The versions of the list in which `digest` and `revisions` last changed.
+    checkpoints @4 :List(Checkpoint) $sparse;
   }
 
   struct Settings {

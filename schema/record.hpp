@@ -10,6 +10,7 @@
 #include "schema/wire.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -113,6 +114,9 @@ inline constexpr uint16_t format_with_shipping = 12;
 /// Nodes that cannot read this one neither search nor erase the blocks of the search index.
 inline constexpr uint16_t format_with_term_blocks = 13;
 
+/// Nodes that cannot read this one lack the feature `exact_list`, and the index of lists.
+inline constexpr uint16_t format_with_list_index = 13;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -137,6 +141,9 @@ struct device {
   std::string address{};           ///< Of its last login.
   bool has_keys = false;           ///< Its entry in the user's keys counts.
   bool derives_ticket_key = false; ///< Its client may derive the key of tickets from its token.
+  uint64_t seeded_at = 0;          ///< It starts at the head of each rest up to this number.
+  uint64_t checked_upto =
+    0; ///< It lacks no message of the resting conversations up to this number.
 };
 
 /// Of a service, which comes in with it as often as it likes.
@@ -157,17 +164,41 @@ struct profile {
 struct removal {
   conversation_id conversation;
   uint64_t version = 0;
+  uint64_t tenant = 0; ///< As in `mailbox`.
 
   friend bool operator==(const removal&, const removal&) = default;
 };
 
-/// The versions of a conversation list (core/inbox/delivery/list_changes.hpp).
+/// The versions of a conversation list (core/inbox/list/list_changes.hpp).
 struct list_log {
   uint64_t version = 0;
   uint64_t oldest = 0; ///< Cursors before this version are too old.
   std::vector<removal> removed{};
 
   friend bool operator==(const list_log&, const list_log&) = default;
+};
+
+/// The state of the index of a user's resting conversations. record.capnp explains the fields.
+struct list_index {
+  uint32_t incarnation = 0;
+  uint64_t first_rest = 0;
+  uint64_t last_rest = 0;
+  uint64_t shards = 0;
+  std::vector<uint64_t> places{};
+  uint64_t privacy = 0;
+  uint64_t blocks = 0;
+  uint64_t swept = 0;
+  uint64_t stale_chats = 0;
+  uint64_t stale_rooms = 0;
+
+  friend bool operator==(const list_index&, const list_index&) = default;
+};
+
+/// Sums over the rests of one scope, for each group (core/inbox/list/list_layout.hpp).
+struct list_totals {
+  std::vector<uint64_t> conversations{};
+  std::vector<uint64_t> unread{};
+  std::vector<uint64_t> muted_unread{};
 };
 
 struct account {
@@ -200,6 +231,7 @@ struct account {
   record::list_log list_log{};
   std::string renewed_token{};               ///< Nodes write it to service.token.
   std::vector<std::string> earlier_tokens{}; ///< Their hashes. They log in as its device.
+  record::list_index list_index{};
 };
 
 /// Returns true if a rescue has made the account, to reserve the name of one that was lost.
@@ -290,6 +322,21 @@ struct key_log_entry {
   std::vector<history_copy> copies{};
 };
 
+/// The messages that were changed last (core/timeline/recent_revisions.hpp).
+struct recent_revisions {
+  struct entry {
+    seq_t seq = 0;
+    uint64_t revision = 0;
+
+    friend bool operator==(const entry&, const entry&) = default;
+  };
+
+  std::vector<entry> entries{};
+  uint64_t complete_after = 0; ///< The entries cover all later revisions.
+
+  friend bool operator==(const recent_revisions&, const recent_revisions&) = default;
+};
+
 /// The `orphaned` of a room whose owner left before it was imported. No owner leaves at this seq.
 inline constexpr seq_t orphaned_before_import = 1;
 
@@ -351,6 +398,7 @@ struct conversation {
   user_id listed_upto{}; ///< The lists of later members lack a change, for which a task is planned.
   seq_t files_from = 0;  ///< Messages with files are in the index from here on; 0: none is.
   seq_t terms_from = 0;  ///< No earlier message has a term list; 0: none ever had one.
+  recent_revisions recent{};
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -412,6 +460,13 @@ struct headstart {
   friend bool operator==(const headstart&, const headstart&) = default;
 };
 
+/// Changes that concern only one member's row of the list.
+struct own_changes {
+  seq_t seen = 0; ///< The last record that the member had seen when writing with `unseen_from`.
+  ordinal_t seen_ordinal = 0;
+  recent_revisions hidden{};
+};
+
 struct member {
   std::string name;
   bool owner = false;
@@ -442,6 +497,7 @@ struct member {
   bool rests = false;     ///< The next change leaves a note for the member.
   bool has_note = false;
   seq_t threads_read = 0; ///< The member has read all threads up to here.
+  std::shared_ptr<const own_changes> own{};
 
   /// Null unless this member has blocked that one.
   const blocked_member* block_of(user_id other) const noexcept {
@@ -692,25 +748,44 @@ struct settings {
   friend bool operator==(const settings&, const settings&) = default;
 };
 
-enum class rest_state : uint16_t { ended, asked, granted, refused };
+/// The limit that a conversation counts against (core/inbox/list/list_places.hpp).
+enum class list_place : uint16_t { chat, room, guest_room, past };
 
-/// How a conversation stood when it was put to rest (core/inbox/delivery/conversation_rests.hpp).
+/// The state of a conversation when it was last entered in the index of its list. Its rows in the
+/// index and its share of the totals follow from this alone (core/inbox/list/list_layout.hpp).
 struct rest {
-  rest_state state = rest_state::ended;
-  uint32_t incarnation = 0;
+  /// The cursor of a device that has no row of its own.
+  struct start {
+    device_id device;
+    seq_t seq = 0;
+  };
+
+  uint64_t number = 0; ///< It rises with each rest of the user.
   seq_t seq = 0;
   ordinal_t ordinal = 0;
   time_us time = 0;
   uint64_t revisions = 0;
-  reach shown{};
-  reach truly{};
-  bool discreet = false;
+  seq_t first = 0;
+  seq_t delivered = 0;
   bool wrote = false;
-  bool counted = false; ///< No unread message mentions the user, and `gone` of them were erased.
-  uint32_t gone = 0;
-  std::vector<device_id> holders{}; ///< The devices whose cursors are at `seq`.
+  seq_t preview = 0; ///< The user can see no later message.
+  uint64_t unread = 0;
+  bool muted = false;
+  uint8_t group = 0;
+  list_place place = list_place::chat;
+  time_us active = 0;
+  time_us since = 0;
+  uint64_t changed = 0;
+  std::vector<uint64_t> scopes{};
+  std::vector<start> starts{};
+};
 
-  friend bool operator==(const rest&, const rest&) = default;
+/// A cursor before this version of the list has seen at least this many revisions.
+struct checkpoint {
+  uint64_t version = 0;
+  uint64_t revisions = 0;
+
+  friend bool operator==(const checkpoint&, const checkpoint&) = default;
 };
 
 /// The state of a conversation at the last request for changes.
@@ -719,6 +794,7 @@ struct stamp {
   uint64_t revisions = 0;
   uint64_t changed = 0; ///< The version of the list in which `digest` last changed.
   uint64_t revised = 0; ///< The version in which `revisions` last rose.
+  std::vector<checkpoint> checkpoints{};
 
   friend bool operator==(const stamp&, const stamp&) = default;
 };
@@ -739,9 +815,12 @@ struct mailbox {
   std::vector<std::string> tags{};
   seq_t imported = 0; ///< No device is pushed anything up to here.
   bool sealed = false;
-  record::rest rest{};
+  std::shared_ptr<const record::rest> rest{};
   record::stamp stamp{};
   seq_t picture = 0;
+  bool large = false;           ///< The room has refused a rest.
+  bool added_by_person = false; ///< Before format 13, backends' memberships had `guest`, too.
+  uint64_t tenant = 0;          ///< Only in the list of a service without a tenant; 0: not known.
 
   /// Whether nobody is to be bothered with what is written in it.
   bool is_muted(time_us now) const noexcept {
@@ -975,6 +1054,7 @@ frame encode(const task& x);
 frame encode(const picture& x);
 frame encode(const scheduled& x);
 frame encode(const mailbox& x);
+frame encode(const list_totals& x);
 frame encode(const contact& x);
 frame encode(const cursor& x);
 frame encode(const online_session& x);

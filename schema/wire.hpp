@@ -329,6 +329,7 @@ struct reaction {
   std::string_view what;
   uint32_t count = 0;
   seq_t record = 0; ///< Of the latest one, by which an admin recalls it; 0: not known.
+  bool own = false;
 };
 
 /// What a message that was changed has become.
@@ -372,6 +373,7 @@ struct message {
   message_body body;
   uint32_t aside = 0; ///< The record is not shown. The last one that is lies so many seqs back.
   bool apart = false; ///< The record belongs only to a thread.
+  bool keeps_unread = false; ///< Its sender had not seen all messages before it.
 };
 
 /// What is written in a live room is not stored.
@@ -402,6 +404,10 @@ struct conversation {
   notify_level notify = notify_level::all;
   bool revised = false; ///< Stored messages have changed since the cursor of the request.
   seq_t picture = 0;
+  std::string_view preview{};
+  std::vector<seq_t> revised_seqs{};
+  seq_t kept_from = 0;
+  bool skipped = false;
 };
 
 struct error {
@@ -457,6 +463,8 @@ struct login {
   std::string_view incarnation{};        ///< That of `resume`; empty: the node's own.
   bool takes_ticket_key = false;         ///< The client derives no key for tickets from its token.
   std::string_view tenant{};             ///< The tenant in which a service of no tenant works.
+  bool row_updates = false;
+  uint32_t max_backlog = 0;
 };
 
 /// For requests only.
@@ -511,6 +519,7 @@ struct send {
   uint64_t counter = 0;
   uint64_t previous = 0;
   wire::content content;
+  seq_t unseen_from = 0; ///< Messages from here on stay unread; 0: none does.
 };
 
 struct ack {
@@ -564,6 +573,8 @@ struct list_conversations {
   std::string_view changed_since{};
   std::vector<std::string_view> tags{}; ///< Only rooms that have all of them.
   std::string_view title{};             ///< Only conversations whose title has these words.
+  bool current = false;                 ///< Without rooms that the user has left.
+  bool previews = false;
 
   /// Returns one of the tags that the rooms must have, or an empty text.
   std::string_view first_tag() const noexcept {
@@ -602,6 +613,7 @@ struct read_history {
   extras with{};
   seq_t thread = 0;    ///< Only the replies in the thread of this message.
   bool pinned = false; ///< Only pinned messages.
+  bool folded = false;
 };
 
 struct create_room {
@@ -727,6 +739,7 @@ struct revise {
   uint64_t counter = 0;
   uint64_t previous = 0;
   wire::revision what;
+  seq_t unseen_from = 0; ///< Messages from here on stay unread; 0: none does.
 };
 
 struct read_versions {
@@ -1645,6 +1658,9 @@ inline constexpr std::string_view feature_changes = "changes";
 
 /// A node that names this one has the features that docs/build/protocol.md lists for it.
 inline constexpr std::string_view feature_additions = "additions";
+
+/// Previews, row updates, `unseen_from`, folded history and `max_backlog`.
+inline constexpr std::string_view feature_exact_list = "exact_list";
 
 struct session {
   user_id user;

@@ -47,6 +47,8 @@ struct resident_state {
       core->sign_with(dir->token_keys);
     if constexpr (requires { core->limit_strangers(dir->strangers); })
       core->limit_strangers(dir->strangers);
+    if constexpr (requires { core->run_in_cluster(true); })
+      core->run_in_cluster(!dir->replicas.empty());
     auto out = begin();
     auto now = now_of(self, *dir);
     core->start(now, out);

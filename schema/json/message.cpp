@@ -54,6 +54,12 @@ void write_reactions(json_writer& out, auto all) {
   };
   std::ranges::sort(all, {}, [](auto& x) { return x.what; });
   write_each("reactions", [](auto& x) { return x.count; });
+  std::vector<std::string_view> own;
+  for (auto& x : all)
+    if (x.own)
+      own.push_back(x.what);
+  if (!own.empty())
+    write_value(out, "own_reactions", own);
   std::erase_if(all, [](auto& x) { return x.record == 0; });
   write_each("reaction_records", [](auto& x) { return x.record; });
 }
@@ -158,6 +164,10 @@ void read_revised(fields& in, revised& x) {
   if (in.has("reaction_records"))
     for (auto records = in.inner("reaction_records"); auto& y : x.reactions)
       y.record = records.get<seq_t>(y.what);
+  std::vector<std::string_view> own;
+  read_value(in, "own_reactions", own);
+  for (auto& y : x.reactions)
+    y.own = std::ranges::count(own, y.what) != 0;
 }
 
 } // namespace

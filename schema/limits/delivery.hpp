@@ -16,6 +16,22 @@ inline constexpr size_t mentions_counted = 1000;
 /// million messages.
 inline constexpr size_t gone_rows_counted = 4096;
 
+/// Unread messages of one conversation that a user has hidden or written, and that an unread count
+/// leaves out.
+inline constexpr size_t uncounted_rows = 4096;
+
+/// The most recently changed messages of a conversation that the changes of a list can name.
+inline constexpr size_t revisions_named = 32;
+
+/// Earlier cursors for which a row names exactly the revised messages. Older ones get more.
+inline constexpr size_t revision_checkpoints = 4;
+
+/// Records that one request scans in a conversation, for a preview or a page of folded history.
+inline constexpr size_t records_scanned = 16'384;
+
+/// Changed rows are collected for this long before they are pushed.
+inline constexpr auto row_updates_every = 250ms;
+
 /// Messages and bytes that a device may leave unacknowledged.
 inline constexpr size_t device_window = 256;
 inline constexpr size_t device_window_bytes = 1 << 20;
@@ -23,9 +39,16 @@ inline constexpr size_t device_window_bytes = 1 << 20;
 /// Bytes read at once for a device that catches up.
 inline constexpr size_t push_batch_bytes = 64 << 10;
 
-/// Conversations of a user: direct chats, rooms, and those that were left, each counted apart,
-/// so that no room keeps people from writing to each other.
-inline constexpr size_t conversations_per_user = 10'000;
+/// Direct chats of a user, and rooms. They are counted separately, so that no room keeps people
+/// from writing to each other.
+inline constexpr size_t conversations_per_user = 1'000'000;
+
+/// Rooms to which other people have added a user, who never wrote there. Beyond that, the user
+/// leaves the oldest. Memberships that a backend made do not count.
+inline constexpr size_t guest_rooms_per_user = 10'000;
+
+/// Conversations that a user has left. Beyond that, the oldest is removed from the list.
+inline constexpr size_t past_conversations = 10'000;
 
 /// A conversation that was left is known for this long at least, however many there are: until
 /// no copy of what let the user in can be on its way.
@@ -62,22 +85,29 @@ inline constexpr auto inbox_idle = 10s;
 inline constexpr size_t conversations_at_once = 500;
 inline constexpr auto conversations_pause = 100ms;
 
-/// In a list of at least `resting_list` conversations, those of up to `resting_members` members
-/// leave a note when they change, and a login asks only the others. For a client without a
-/// connection, conversations are put to rest at most once in `rest_every`.
+/// In a list of at least `resting_list` conversations, idle ones of up to `resting_members` members
+/// rest: they leave the inbox's memory, and their rooms write a note when they change.
 inline constexpr size_t resting_list = 16;
 inline constexpr size_t resting_members = 64;
+
+/// While a device is online, a conversation rests after `rest_after` without activity. With more
+/// than `active_conversations` that could rest, the time is `rest_soon_after`.
+inline constexpr auto rest_after = 5min;
+inline constexpr auto rest_soon_after = 2s;
+inline constexpr size_t active_conversations = 256;
+
+/// For a client without a connection, a list puts conversations to rest at most this often.
 inline constexpr auto rest_every = 10s;
 
 /// An inbox asks this many rooms for a rest in each `conversations_pause`. Each is woken for that.
-inline constexpr size_t rests_at_once = 100;
+inline constexpr size_t rests_at_once = 256;
+
+/// After a message has ended a member's rest, the member's inbox has this long to subscribe before
+/// it can miss typing indicators, receipts and signals.
+inline constexpr auto subscribe_within = 2s;
 
 /// A list's cursor is too old once more than this many conversations were removed behind it.
 inline constexpr size_t removals_kept = 64;
-
-/// For a client without a connection, further pages of the list keep the order of the first one for
-/// so long. Finding the order asks every conversation.
-inline constexpr auto list_order_kept = 60s;
 
 /// Receipts of one member of a direct chat are sent at most this often ...
 inline constexpr auto receipt_every = 100ms;

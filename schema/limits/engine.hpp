@@ -39,6 +39,9 @@ inline constexpr auto leader_within = 3s;
 /// A membership change is answered as pending after this.
 inline constexpr auto pending_after = 2s;
 
+/// The first message of a direct chat is acknowledged once both lists have the chat, or after this.
+inline constexpr auto new_chat_wait = 5s;
+
 /// First repeat of an outbox row that was not confirmed; doubles up to a minute.
 inline constexpr auto outbox_repeat_after = 2s;
 inline constexpr auto outbox_repeat_max = 60s;

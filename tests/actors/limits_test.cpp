@@ -1,6 +1,7 @@
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/rooms.hpp"
 #include "tests/actors/client_fixture.hpp"
+#include "tests/support/read_row.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -13,24 +14,26 @@ using namespace parley;
 
 namespace {
 
-constexpr auto room = wire::conversation_kind::room;
-constexpr auto direct = wire::conversation_kind::direct;
+constexpr auto room = record::list_place::room;
+constexpr auto direct = record::list_place::chat;
 
 struct old_node : client_fixture {
   void write(const effect& past) {
     BOOST_REQUIRE(disk->write({&past, 1}).ok());
   }
 
-  /// A user with so many conversations of a kind, and a token.
-  std::string import_busy(const std::string& name, wire::conversation_kind kind, size_t count,
-                          bool guest = false) {
+  /// A user whose index counts so many resting conversations of a kind, and a token.
+  std::string import_busy(const std::string& name, record::list_place kind, size_t count) {
     auto token = import(name);
+    auto at = keys::account(user_of(name));
+    auto account =
+      record::decode<record::account>(read_row(*disk, at).value_or("")).value_or(record::account{});
+    auto& index = account.list_index;
+    index.incarnation = static_cast<uint32_t>(digest_of("list", "")) | 1;
+    index.places.resize(4);
+    index.places[static_cast<size_t>(kind)] = count;
     effect past;
-    for (uint64_t i = 1; i <= count; ++i) {
-      record::mailbox box{kind, "old", 1, 1, 0, 0, 0, {}, static_cast<time_us>(i)};
-      box.guest = guest;
-      past.put(keys::mailbox(user_of(name), {i, i}), record::encode(box));
-    }
+    past.put(at, record::encode(account));
     write(past);
     return token;
   }
@@ -91,14 +94,18 @@ BOOST_AUTO_TEST_CASE(a_list_that_is_full_of_rooms_takes_no_more_of_them_and_ever
 }
 
 BOOST_AUTO_TEST_CASE(who_was_put_into_too_many_rooms_leaves_the_first_for_the_next) {
+  dir->agreed_format = record::format_with_list_index;
   auto ada = log_in("ada", import("ada"));
   auto first = std::get<wire::change>(answer(ada, wire::create_room{1, "first", {}, false})).room;
-  auto token = import_busy("bob", room, limits::conversations_per_user - 1, true);
+  auto token = import_busy("bob", record::list_place::guest_room, limits::guest_rooms_per_user - 1);
   BOOST_TEST((code_of(ada, wire::invite{first, {"bob"}}) == ec::none));
+  pass(std::chrono::seconds{1});
   BOOST_TEST((code_of(ada, wire::create_room{2, "next", {"bob"}, false}) == ec::none));
   auto bob = log_in("bob", token);
-  auto all = std::get<wire::conversations_page>(answer(bob, wire::list_conversations{{}, 1}));
-  BOOST_TEST(all.total == limits::conversations_per_user + 1); // The room that was left is there.
+  auto all = std::get<wire::conversations_page>(answer(bob, wire::list_conversations{}));
+  BOOST_TEST(all.conversations.size() == 2u);
+  for (auto& x : all.conversations)
+    BOOST_TEST((x.last_seq != 0) == (x.id == first));
 }
 
 BOOST_AUTO_TEST_CASE(who_has_a_full_list_can_not_make_it_longer) {

@@ -201,6 +201,7 @@ void device::revise_some(uint64_t n) {
   if (target == 0)
     return;
   if (kind == 9) {
+    judge_.hides(id, target);
     if (logged_in_)
       say(wire::hide{id, {target}}, {id, 0, false, {target}});
     return;

@@ -159,7 +159,8 @@ public:
     auto result = begin<inbox>(x, as);
     result->core.limit_strangers(trouble::strangers);
     result->core.follow_format(rules.format);
-    result->core.rest_from(0);
+    result->core.rest_eagerly();
+    result->core.run_in_cluster(x.low % 2 == 0); // Both ways to make a list current.
     result->core.keep_notices(rules.notices);
     return result;
   }

@@ -67,6 +67,10 @@ void checker::has_read(device_id d, conversation_id c, seq_t seq) {
   of(c).has_read(party_of(d).user, seq);
 }
 
+void checker::hides(conversation_id c, seq_t seq) {
+  of(c).hides(seq);
+}
+
 void checker::may_go(conversation_id c, seq_t before) {
   of(c).may_go(before);
 }

@@ -92,6 +92,9 @@ public:
   /// anybody is told of it.
   void may_go(conversation_id c, seq_t before);
 
+  /// Somebody is about to hide this message, so it need not count as unread.
+  void hides(conversation_id c, seq_t seq);
+
   /// `d` is about to do something about another user, and was answered: it is done
   /// or, if not `taken`, refused for good.
   void meets(device_id d, user_id with);

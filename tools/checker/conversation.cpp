@@ -18,6 +18,8 @@ void conversation::invoked(device_id d, uint64_t counter, uint64_t digest) {
 void conversation::revises(device_id d, uint64_t counter, uint64_t digest, const revision& what) {
   timeline_.invoked(d, counter, digest);
   revisions_.invoked(d, counter, what);
+  if (what.kind == change::recall)
+    unread_.may_go(what.target);
 }
 
 void conversation::acknowledged(const party& by, uint64_t counter, seq_t seq) {
@@ -77,8 +79,13 @@ void conversation::closes(user_id user) {
   receipts_.closes(user);
 }
 
+void conversation::hides(seq_t seq) {
+  unread_.may_go(seq);
+}
+
 void conversation::may_go(seq_t before) {
   timeline_.may_go(before);
+  unread_.may_go_before(before);
 }
 
 void conversation::trimmed(const party& who, seq_t first) {

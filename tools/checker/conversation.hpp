@@ -30,6 +30,7 @@ public:
   void excuse(const party& who);
   void closes(user_id user);
   void may_go(seq_t before);
+  void hides(seq_t seq);
   void trimmed(const party& who, seq_t first);
   void head(seq_t head);
   void shown(device_id to, seq_t seq, const version& what);

@@ -23,6 +23,15 @@ void unread::stands(seq_t seq, bool counts) {
   });
 }
 
+void unread::may_go(seq_t seq) {
+  if (seq >= base_ && seq - base_ < places_.size() && places_[seq - base_] != place::passes)
+    places_[seq - base_] = place::either;
+}
+
+void unread::may_go_before(seq_t seq) {
+  kept_from_ = std::max(kept_from_, seq);
+}
+
 void unread::told(device_id to, seq_t head, seq_t read, uint64_t count_told) {
   claim now{to, head, read, count_told};
   if (count(read, head).unknown != 0)
@@ -42,8 +51,10 @@ unread::sum unread::count(seq_t read, seq_t head) const {
   sum all;
   auto end = base_ + places_.size();
   for (auto seq = std::max(read + 1, base_); seq <= head && seq < end; ++seq) {
-    all.counting += places_[seq - base_] == place::counts;
-    all.unknown += places_[seq - base_] == place::unknown;
+    auto at = places_[seq - base_];
+    (seq < kept_from_ ? all.either : all.counting) += at == place::counts;
+    all.either += at == place::either;
+    all.unknown += at == place::unknown;
   }
   if (head >= end)
     all.unknown += head - std::max(read + 1, end) + 1;
@@ -51,10 +62,10 @@ unread::sum unread::count(seq_t read, seq_t head) const {
 }
 
 void unread::judge(const claim& x) {
-  auto [counting, unknown] = count(x.read, x.head);
+  auto [counting, unknown, either] = count(x.read, x.head);
   if (x.read + 1 < base_ && x.read < x.head)
     return; // An answer of long ago.
-  if (counting <= x.count && x.count <= counting + unknown)
+  if (counting <= x.count && x.count <= counting + unknown + either)
     return;
   faults_.add(faults_.unread, [&] {
     return in_words(id_) + ": from " + std::to_string(x.read) + " to " + std::to_string(x.head)

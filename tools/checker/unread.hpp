@@ -12,6 +12,7 @@ namespace parley::checker {
 /// are right. Used by `checker` only.
 ///
 ///   messages count; events and changes of messages do not
+///   a message may count or not once somebody has asked to recall or hide it, or it may expire
 ///
 /// What is said of a head that the clients have not come to waits until they have; a
 /// place that nobody ever saw may count or not. Keeps a byte for each place from where
@@ -25,6 +26,10 @@ public:
   /// What stands at `seq`, the first time that anybody learns of it.
   void stands(seq_t seq, bool counts);
 
+  /// The message at `seq`, or all before it, may no longer count.
+  void may_go(seq_t seq);
+  void may_go_before(seq_t seq);
+
   /// The node says that from behind `read` to `head` so many messages are unread.
   void told(device_id to, seq_t head, seq_t read, uint64_t count);
 
@@ -34,7 +39,7 @@ public:
   void finish();
 
 private:
-  enum class place : uint8_t { unknown, counts, passes };
+  enum class place : uint8_t { unknown, counts, passes, either };
 
   struct claim {
     device_id to;
@@ -47,6 +52,7 @@ private:
   struct sum {
     uint64_t counting = 0;
     uint64_t unknown = 0;
+    uint64_t either = 0;
   };
 
   sum count(seq_t read, seq_t head) const;
@@ -56,6 +62,7 @@ private:
   verdict& faults_;
   std::deque<place> places_; ///< The first stands at `base_`.
   seq_t base_ = 1;
+  seq_t kept_from_ = 0;
   std::vector<claim> waiting_; ///< For places that nobody saw yet.
 };
 

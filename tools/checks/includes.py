@@ -109,7 +109,6 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     # Flat hash tables, where each message looks something up.
     (r"actors/(core/shard/residents|io/session_book)\.hpp", {"tsl"}),
     (r"actors/core/shard/subscriptions\.hpp", {"tsl", "boost"}),  # And each login, for each chat.
-    (r"actors/core/inbox/delivery/conversation_list\.hpp", {"boost"}),
     # They carry the store.
     (r"actors/(storage/\w+|cluster/replica|directory|spawn)\.[ch]pp", {"persistence"}),
     # AES and SHA-256 by the processor's own instructions.

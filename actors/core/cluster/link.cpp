@@ -40,8 +40,9 @@ struct mail_weight {
     size_t bytes = x.to.size() * sizeof(user_id);
     if (auto shown = std::get_if<show>(&x.what))
       return bytes + shown->bytes.size_bytes();
-    for (auto& message : std::get<new_messages>(x.what).what->messages)
-      bytes += message.bytes.size_bytes();
+    if (auto news = std::get_if<new_messages>(&x.what))
+      for (auto& message : news->what->messages)
+        bytes += message.bytes.size_bytes();
     return bytes;
   }
 

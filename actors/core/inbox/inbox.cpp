@@ -4,6 +4,7 @@
 #include "actors/core/base/earliest.hpp"
 #include "actors/core/base/ended_request.hpp"
 #include "actors/core/base/handlers.hpp"
+#include "actors/core/inbox/list/list_needs.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
@@ -15,15 +16,28 @@
 
 namespace parley::core {
 
+namespace {
+
+/// Contacts and privacy settings decide which mentions count.
+void push_rows_with_mentions(const conversation_list& all, list_answers& to) {
+  for (auto& [id, x] : all)
+    if (x.behind() != 0 && (x.counted.any_mention || !x.is_counted()))
+      to.push_soon(id);
+}
+
+} // namespace
+
 inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
     : state_(id, epoch), io_(state_, writer), member_(state_, io_), end_(state_, io_, pushes_),
-      tenant_(state_, io_), pushes_(state_, io_, presence_, devices_, cursors_),
-      sessions_(state_, io_), presence_(state_, io_),
-      heads_(state_, [this](conversation_id x) { head_known(x); }),
+      pushes_(state_, io_, presence_, devices_, cursors_, store_), sessions_(state_, io_),
+      presence_(state_, io_), heads_(state_, [this](conversation_id x) { head_known(x); }),
       cursors_(state_, io_, sessions_, pushes_), receipts_(state_, presence_),
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
-      rests_(state_, io_, cursors_, receipts_),
-      conversations_(state_, io_, heads_, rests_, receipts_, presence_, pushes_),
+      store_(state_, io_, heads_, [this] { list_loaded(); }), index_(state_, io_, store_),
+      counter_(state_, io_, presence_), rests_(state_, io_, heads_, store_, index_, counter_,
+                                               cursors_, receipts_, presence_, pushes_),
+      list_(state_, io_, heads_, store_, counter_, rests_, pushes_),
+      conversations_(state_, io_, heads_, store_, counter_, list_, receipts_, presence_, pushes_),
       contacts_(state_, io_, presence_),
       devices_(state_, io_, sessions_, [this](auto& which, ec why) { disconnect(which, why); }),
       quiet_(state_, io_, devices_),
@@ -44,10 +58,8 @@ inbox::rare_parts::rare_parts(inbox& owner)
               [&owner](auto& which, ec why) { owner.disconnect(which, why); }),
       listing(owner.state_, owner.io_),
       privacy(owner.state_, owner.io_, owner.presence_, owner.receipts_, owner.pushes_),
-      erasing(owner.state_, owner.io_, owner.contacts_, copies), settings(owner.state_, owner.io_),
-      dispatcher(owner.state_, owner.io_, settings, copies), id_secret(owner.state_, owner.io_),
-      finder(owner.state_, owner.io_), keys(owner.state_, owner.io_, owner.presence_),
-      vault(owner.state_, owner.io_), owners(owner.state_, owner.io_) {
+      erasing(owner.state_, owner.io_, owner.contacts_, copies), finder(owner.state_, owner.io_),
+      keys(owner.state_, owner.io_, owner.presence_), vault(owner.state_, owner.io_) {
   files.allow(owner.file_rules_);
   feed.keep(owner.keeps_notices_);
 }
@@ -58,6 +70,12 @@ inbox::rare_parts& inbox::rare() {
   return *rare_;
 }
 
+system_state& inbox::system() {
+  if (!system_)
+    system_ = std::make_unique<system_state>(state_, io_, rare().copies);
+  return *system_;
+}
+
 // -- events -------------------------------------------------------------------------
 
 void inbox::start(moment now, actions& out) {
@@ -66,9 +84,8 @@ void inbox::start(moment now, actions& out) {
   state_.use();
   auto shard = shard_of(state_.id);
   reads_settings_ = reads_settings_ || state_.id == nobody_in(shard);
-  std::vector<query> queries{query::of_row(keys::account(state_.id)),
-                             {keys::mailboxes(state_.id), limits::conversations_at_once},
-                             {keys::contacts(state_.id)}};
+  std::vector<query> queries{
+    query::of_row(keys::account(state_.id)), store_.first_query(), {keys::contacts(state_.id)}};
   if (reads_settings_)
     queries.push_back(query::of_row(keys::settings(shard)));
   io_.load_unconfirmed(std::move(queries), [this](const rows& x) {
@@ -83,43 +100,76 @@ void inbox::start(moment now, actions& out) {
           contacts_.when_known([] {}); // Reading them deletes it.
       }
     if (reads_settings_)
-      rare().settings.load(x.results[3]);
-    load_list(x.results[1]);
+      system().settings.load(x.results[3]);
+    store_.load(x.results[1], [this] { pushes_.load([this] { take_early_events(); }); });
   });
-}
-
-void inbox::load_list(const std::vector<row>& found) {
-  for (auto& row : found)
-    if (auto box = record::decode<record::mailbox>(row.value.bytes())) {
-      auto id = keys::conversation_at_end(row.key.bytes());
-      state_.places.count(id, *box);
-      auto& known = state_.list.try_emplace(id).first->second;
-      known.box = *std::move(box);
-      rests_.load(known);
-    }
-  if (auto rest = inbox_io::rest_of(keys::mailboxes(state_.id), found))
-    return io_.load_unconfirmed({*rest}, [this](const rows& x) { load_list(x.results[0]); });
-  pushes_.load([this] { take_early_events(); });
 }
 
 void inbox::take_early_events() {
   loaded_ = true;
   holds_events_ = false;
-  for (auto& event : std::exchange(early_, {}))
+  auto events = std::exchange(early_, {});
+  for (auto at = events.begin(); at != events.end(); ++at)
     if (end_.has_begun())
-      take_while_ending(event);
-    else if (is_ready(event))
-      event.visit([this](auto& x) { take(std::move(x)); });
+      take_while_ending(*at);
+    else if (is_ready(*at, {at + 1, events.end()}))
+      at->visit([this](auto& x) { take(std::move(x)); });
     else
-      early_.push_back(std::move(event));
+      early_.push_back(std::move(*at));
+  has_unread_ = false;
 }
 
-/// All events keep their order behind one that waits for the policy of the tenant.
-bool inbox::is_ready(const inbox_event& x) {
+/// Events keep their order behind one that waits. Only the news of rooms overtakes, which must not
+/// be dropped where it is all that activates a conversation.
+bool inbox::is_ready(const inbox_event& x, std::span<const inbox_event> later) {
+  auto indexed = state_.list.indexed;
+  if (indexed
+      && (std::holds_alternative<new_messages>(x) || std::holds_alternative<show>(x)
+          || std::holds_alternative<row_changed>(x) || std::holds_alternative<head>(x)))
+    return true;
   auto is_plain =
     state_.account && state_.account->tenant.empty() && state_.tenant_policy.is_of_none();
-  holds_events_ = holds_events_ || !(is_plain || member_.ready(x, [this] { take_early_events(); }));
+  holds_events_ = holds_events_ || !(is_plain || member_.ready(x, [this] { take_early_events(); }))
+                  || (indexed && !has_entries_for(x, later));
   return !holds_events_;
+}
+
+/// Returns false if rows of the list have to be read first. Those of later events are read with
+/// them.
+bool inbox::has_entries_for(const inbox_event& x, std::span<const inbox_event> later) {
+  list_needs needs{state_, has_unread_ || pushes_.has_token()};
+  needs.add(x);
+  if (needs.empty())
+    return true;
+  for (auto& event : later)
+    needs.add(event);
+  auto resume = [this, unread = needs.unread] {
+    has_unread_ = unread;
+    take_early_events();
+  };
+  auto read = [this, entries = std::move(needs.entries), lookups = std::move(needs.lookups),
+               resume] {
+    store_.activate(entries, [this, lookups, resume] { store_.look_up(lookups, resume); });
+  };
+  if (needs.all)
+    store_.activate_all(resume);
+  else if (needs.unread)
+    store_.activate_unread(0, read);
+  else
+    read();
+  return false;
+}
+
+/// Lets the parts continue whose work may have become possible in this step.
+void inbox::go_on() {
+  if (!loaded_ || failed() || end_.has_begun())
+    return;
+  heads_.go_on();
+  pushes_.go_on();
+  index_.go_on();
+  rests_.go_on();
+  if (state_.list.looked_up.size() > limits::resting_list && store_.may_write() && pushes_.idle())
+    state_.list.looked_up.clear();
 }
 
 /// All else comes again, to a later life that finds no account.
@@ -146,8 +196,7 @@ void inbox::step(inbox_event event, moment now, actions& out) {
     return;
   cursors_.tick();
   receipts_.tick();
-  if (loaded_)
-    pushes_.go_on();
+  go_on();
 }
 
 void inbox::step(const committed& event, moment now, actions& out) {
@@ -158,8 +207,7 @@ void inbox::step(const committed& event, moment now, actions& out) {
     fail(event.code);
   else if (end_.is_done() && !failed())
     fail(ec::retry);
-  else if (loaded_ && !failed() && !end_.has_begun())
-    pushes_.go_on();
+  go_on();
 }
 
 void inbox::step(const rows& event, moment now, actions& out) {
@@ -170,8 +218,7 @@ void inbox::step(const rows& event, moment now, actions& out) {
   if (event.code != ec::none && !io_.may_fail(event))
     return fail(event.code);
   io_.take(event);
-  if (loaded_ && !end_.has_begun())
-    pushes_.go_on();
+  go_on();
 }
 
 template <class Event>
@@ -225,6 +272,8 @@ void inbox::decide(const waiting_request& x) {
   };
   if (!x.what.body.visit(ask))
     io_.refuse(x, ec::unsupported);
+  else if (std::holds_alternative<wire::set_privacy>(x.what.body))
+    push_rows_with_mentions(state_.list, list_);
 }
 
 void inbox::on(const show& x) {
@@ -274,6 +323,10 @@ void inbox::on(const check_user& x) {
 }
 
 void inbox::on(const contact_news& x) {
+  if (effect mark; state_.list.indexed) { // After a crash, the chat's receipt must be compared.
+    state_.put_active(mark, x.conversation);
+    io_.commit(std::move(mark), [] {});
+  }
   contacts_.take(x, [this, id = x.conversation](bool block_changed) {
     if (auto chat = state_.list.find(id); chat != state_.list.end())
       receipts_.add(id, chat->second); // Others may know more from now on.
@@ -282,6 +335,7 @@ void inbox::on(const contact_news& x) {
     if (block_changed || state_.privacy().mention == wire::audience::contacts)
       pushes_.before_change_of_all();
     state_.list.forget_mentions();
+    push_rows_with_mentions(state_.list, list_);
     if (rare_)
       rare_->closing.go_on(id);
   });
@@ -293,7 +347,7 @@ void inbox::on(const token_news& x) {
   if (x.what.what == record::token_claim::verb::drop)
     pushes_.drop(x);
   else
-    rare().owners.take(x);
+    system().owners.take(x);
 }
 
 /// An order that a slow link has kept must not touch a tenant that was resumed or made again.
@@ -305,7 +359,7 @@ void inbox::on(const tenant_news& x) {
   auto what = x.what.what;
   auto is_own = state_.tenant() == x.what.tenant;
   if (what == announce || what == go_on)
-    return tenant_.take(x);
+    return system().tenant.take(x);
   if (is_own && state_.tenant_policy.why_closed() != ec::none)
     disconnect(state_.devices_online(), ec::locked);
   if (what == end_user && is_own) {
@@ -313,15 +367,24 @@ void inbox::on(const tenant_news& x) {
       end_.begin(x);
     return;
   }
-  auto change = what == forget_conversation ? unlist(x.confirms.conversation) : effect{};
+  effect change;
   if (what == forget_conversation)
     change.erase(keys::unlisted(state_.id, x.confirms.conversation));
   if (what == end_user)
     for (auto kind : {keys::entry_kind::guest, keys::entry_kind::user})
       change.erase(keys::tenant_entry(tenant_owner(x.what.tenant), kind, state_.id));
-  io_.commit(std::move(change), [this, done = x.confirms] {
+  auto confirm = [this, done = x.confirms] {
     state_.out->tell_relay(shard_of(done.conversation), done);
-  });
+  };
+  if (what != forget_conversation)
+    return io_.commit(std::move(change), confirm);
+  io_.commit(std::move(change), [] {});
+  index_.remove(
+    x.confirms.conversation, [](auto&, auto&) { return true; },
+    [this, confirm, id = x.confirms.conversation] {
+      confirm();
+      list_.push_soon(id);
+    });
 }
 
 void inbox::on(const tick& x) {
@@ -329,9 +392,10 @@ void inbox::on(const tick& x) {
     return;
   heads_.tick();
   rests_.tick();
-  tenant_.tick();
-  if (state_.devices.empty() && heads_.deadline() == never)
-    conversations_.ask_again(); // A request may wait for a head that no room is asked for.
+  store_.tick();
+  list_.tick();
+  if (system_)
+    system_->tenant.tick();
   if (x.skipped) {
     contacts_.expect_next();
     pushes_.forget_rates();
@@ -345,16 +409,17 @@ void inbox::on(const tick& x) {
 std::chrono::microseconds inbox::next_deadline() const {
   if (end_.has_begun())
     return never;
-  return earliest(tenant_.deadline(), heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
+  return earliest(system_ ? system_->tenant.deadline() : never, store_.deadline(), list_.deadline(),
+                  heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
                   presence_.deadline(), delivery_.deadline(), rests_.deadline(), pushes_.deadline(),
                   state_.devices.empty() ? passivation_at() : contacts_.deadline());
 }
 
 bool inbox::idle(moment now) const {
-  return loaded_ && tenant_.deadline() == never && state_.devices.empty() && io_.idle()
-         && (!rare_ || rare_->files.idle()) && heads_.idle() && receipts_.idle()
-         && cursors_.deadline() == never && rests_.deadline() == never && presence_.idle()
-         && pushes_.idle() && now.steady >= forgotten_at();
+  return loaded_ && (!system_ || system_->tenant.deadline() == never) && state_.devices.empty()
+         && io_.idle() && (!rare_ || rare_->files.idle()) && heads_.idle() && receipts_.idle()
+         && cursors_.deadline() == never && (rests_.deadline() == never || !store_.may_write())
+         && presence_.idle() && pushes_.idle() && now.steady >= forgotten_at();
 }
 
 /// Notifications may go on long after that. Their own deadlines and results bring the next step.

@@ -1,21 +1,20 @@
 #pragma once
 
-#include "actors/core/inbox/delivery/conversation_heads.hpp"
-#include "actors/core/inbox/delivery/conversation_requests.hpp"
 #include "actors/core/inbox/delivery/cursor_writer.hpp"
 #include "actors/core/inbox/delivery/delivery.hpp"
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 #include "actors/core/inbox/erasing/account_closing.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/erasing/unlisted_limit.hpp"
-#include "actors/core/inbox/id_secret.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
+#include "actors/core/inbox/list/conversation_heads.hpp"
+#include "actors/core/inbox/list/conversation_requests.hpp"
 #include "actors/core/inbox/listing.hpp"
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/inbox/logins/logins.hpp"
 #include "actors/core/inbox/logins/online_sessions.hpp"
-#include "actors/core/inbox/nobody/dispatcher_requests.hpp"
+#include "actors/core/inbox/nobody/system_state.hpp"
 #include "actors/core/inbox/notification_feed.hpp"
 #include "actors/core/inbox/owned_files.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
@@ -28,13 +27,12 @@
 #include "actors/core/inbox/people/user_contacts.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/inbox/push/pushes.hpp"
-#include "actors/core/inbox/push/token_owners.hpp"
-#include "actors/core/inbox/tenants/tenant_keeper.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/inbox/tenants/user_end.hpp"
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -81,9 +79,14 @@ public:
     state_.strangers = x;
   }
 
+  /// Before start(): rooms may run on other nodes, so that a request can overtake their news.
+  void run_in_cluster(bool yes) noexcept {
+    state_.in_cluster = yes;
+  }
+
   /// Simulations let short lists rest, too.
-  void rest_from(size_t conversations) noexcept {
-    rests_.begin_from(conversations);
+  void rest_eagerly() noexcept {
+    rests_.be_eager();
   }
 
   /// Before start().
@@ -148,18 +151,15 @@ private:
     core::listing listing;
     core::privacy privacy;
     core::erasing erasing;
-    settings_commands settings;
-    dispatcher_requests dispatcher;
-    core::id_secret id_secret;
     core::finder finder;
     public_keys keys;
     user_vault vault;
-    token_owners owners;
   };
 
   rare_parts& rare();
+  system_state& system();
 
-  void load_list(const std::vector<row>& found);
+  void go_on();
   void take_early_events();
   bool has_policy(const waiting_request& x);
   void decide(const waiting_request& x);
@@ -175,20 +175,25 @@ private:
   template <class F>
   auto ask_all(F f) {
     auto lazily = [this](auto part) { return [this, part]() -> auto& { return rare().*part; }; };
+    auto of_system = [this](auto part) {
+      return [this, part]() -> auto& { return system().*part; };
+    };
     return f(delivery_, conversations_, contacts_, presence_, lazily(&rare_parts::files), logins_,
              devices_, sessions_, profile_, lazily(&rare_parts::feed), quiet_,
              lazily(&rare_parts::closing), lazily(&rare_parts::listing),
              lazily(&rare_parts::privacy), limits_, lazily(&rare_parts::erasing),
-             lazily(&rare_parts::settings), lazily(&rare_parts::dispatcher), app_users_,
-             lazily(&rare_parts::id_secret), lazily(&rare_parts::finder), lazily(&rare_parts::keys),
-             lazily(&rare_parts::vault), pushes_, tenant_, rests_);
+             of_system(&system_state::settings), of_system(&system_state::dispatcher), app_users_,
+             of_system(&system_state::id_secret), lazily(&rare_parts::finder),
+             lazily(&rare_parts::keys), lazily(&rare_parts::vault), pushes_,
+             of_system(&system_state::tenant), rests_, list_);
   }
 
   // What concerns several parts.
   void on(requests&& x);
   void on(const show& x);
   void on(const head& x);
-  void on(const notes_found& x);
+  void on(const new_messages& x);
+  void on(const row_changed& x);
   void on(const check_user& x);
   void on(const membership_change& x);
   void on(const contact_news& x);
@@ -201,7 +206,8 @@ private:
   void on(const command& x);
   void on(const token_news& x);
   void on(const tenant_news& x);
-  bool is_ready(const inbox_event& x);
+  bool is_ready(const inbox_event& x, std::span<const inbox_event> later = {});
+  bool has_entries_for(const inbox_event& x, std::span<const inbox_event> later);
   void take_while_ending(const inbox_event& x);
 
   // Devices (inbox_devices.cpp).
@@ -212,6 +218,7 @@ private:
   void load_cursors(online_device& x);
   void load_cursors(session_id session, query what);
   void learn_cursors(online_device& x, const std::vector<row>& found);
+  void list_loaded();
   void attached(online_device& x);
   std::string ticket_key_for(const online_device& x);
   void drop(session_id session, ec why);
@@ -220,9 +227,10 @@ private:
   // The conversation list (inbox_memberships.cpp).
   void head_known(conversation_id id);
   void tell_state(conversation_id id);
-  void leave_one_of_too_many();
-  void forget_past();
-  effect unlist(conversation_id id);
+  void activate_for_devices(conversation_id id);
+  void with_oldest(record::list_place among, void (inbox::*use)(conversation_id));
+  void leave_as_guest(conversation_id id);
+  void forget_past(conversation_id id);
   void enters_late(conversation_id id, list_entry& x, ordinal_t before);
 
   // What operators ask (inbox_commands.cpp).
@@ -234,18 +242,19 @@ private:
   void execute(uint64_t ticket, const change_service_token& x);
   void execute(uint64_t ticket, const disconnect_devices& x);
   facts describe() const;
+  facts describe(uint64_t unread) const;
   static fact describe(const record::api_key& x);
   fact describe(const record::device& x) const;
   facts describe_progress(const online_device& x) const;
 
   // Each step reads the first of these, which are prefetched (limits::actor_prefetch_bytes).
   bool loaded_ = false;
-  bool holds_events_ = false; ///< Events wait in `early_` for the policy of the tenant.
+  bool holds_events_ = false; ///< Events wait in `early_` for the policy, or for rows of the list.
+  bool has_unread_ = false;   ///< All unread conversations were just activated.
   inbox_state state_;
   inbox_io io_;
   tenant_member member_;
   user_end end_;
-  tenant_keeper tenant_;
   pushes pushes_;
   online_sessions sessions_;
   presence presence_;
@@ -253,7 +262,11 @@ private:
   cursor_writer cursors_;
   receipt_queue receipts_;
   delivery delivery_;
+  list_store store_;
+  index_writer index_;
+  unread_counter counter_;
   conversation_rests rests_;
+  list_answers list_;
   conversation_requests conversations_;
   user_contacts contacts_;
   known_devices devices_;
@@ -264,6 +277,7 @@ private:
   unlisted_limit unlisted_;
   app_users app_users_;
   std::unique_ptr<rare_parts> rare_;
+  std::unique_ptr<system_state> system_;
 
   file_rules file_rules_;
   bool keeps_notices_ = false;

@@ -48,7 +48,11 @@ void inbox::on(const command& x) {
 }
 
 void inbox::execute(uint64_t ticket, const inspect_state&) {
-  state_.out->outcomes.push_back({ticket, state_.failure, describe()});
+  if (state_.failed() || !state_.list.indexed || state_.lists_tenants())
+    return state_.out->outcomes.push_back({ticket, state_.failure, describe()});
+  select_rows(state_, store_, {}, [this, ticket](const list_selection& all) {
+    state_.out->outcomes.push_back({ticket, ec::none, describe(all.unread + all.muted_unread)});
+  });
 }
 
 void inbox::execute(uint64_t ticket, const passivate&) {
@@ -136,6 +140,10 @@ facts inbox::describe() const {
   uint64_t unread = 0;
   for (auto& [id, x] : state_.list)
     unread += x.unread();
+  return describe(unread);
+}
+
+facts inbox::describe(uint64_t unread) const {
   facts devices;
   for (auto& x : state_.account->devices)
     devices.push_back(describe(x));
@@ -155,10 +163,9 @@ facts inbox::describe() const {
     result.push_back({"locked-by-app", true});
   else if (state_.is_locked() && state_.account->locked_until != lock_account::for_good)
     result.push_back({"locked-until", fact::moment{state_.account->locked_until}});
-  auto rests = [](const auto& x) { return x.second.rests() && !x.second.box_dirty; };
   result.insert(result.end(),
-                {{"conversations", state_.list.size()},
-                 {"resting", static_cast<size_t>(std::ranges::count_if(state_.list, rests))},
+                {{"conversations", state_.places.total()},
+                 {"resting", state_.places.total() - state_.list.size()},
                  {"unread", unread},
                  {"devices-online", state_.devices.size()},
                  {"appends-on-their-way", io_.appends()},

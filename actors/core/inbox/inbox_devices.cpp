@@ -24,10 +24,15 @@ void inbox::welcome(const waiting_request& x, origin&& caller, record::device& k
     }
   if (devices_.rules().second_of(known.kind) == second_login::replace_oldest)
     disconnect(devices_.rivals_of(known.id, known.kind), ec::displaced);
+  if (auto login = std::get_if<wire::login>(&x.what.body)) {
+    caller.row_updates = login->row_updates;
+    caller.max_backlog = login->max_backlog;
+  }
   auto& added = attach(std::move(caller), known, false);
   added.login_request = x.what.number;
   added.token = std::move(token);
   added.resume = std::move(resume);
+  std::ranges::sort(added.resume, {}, &wire::cursor::conversation);
 }
 
 void inbox::take_back(const origin& from) {
@@ -37,6 +42,8 @@ void inbox::take_back(const origin& from) {
   auto now = state_.admit(current_credential(state_, from), from);
   now.caller.denied = from.denied; // The session has these until it is told of others.
   now.caller.signer = from.signer;
+  now.caller.row_updates = from.row_updates;
+  now.caller.max_backlog = from.max_backlog;
   if (known == nullptr || now.refusal == ec::revoked || state_.is_online(from.device)
       || from.confined != state_.is_confined())
     state_.out->parcel_for(from.session).close = ec::retry;
@@ -57,6 +64,7 @@ online_device& inbox::attach(origin&& caller, record::device& known, bool taken_
   added.id = known.id;
   added.who = std::make_shared<const origin>(std::move(caller));
   added.seeded = known.seeded;
+  added.seeded_at = known.seeded_at;
   // The cursors that the device's last connection left may still be on their way to disk.
   io_.commit({}, [this, session = added.who->session] {
     if (auto arrived = state_.device_of(session))
@@ -65,20 +73,15 @@ online_device& inbox::attach(origin&& caller, record::device& known, bool taken_
   return added;
 }
 
-/// Reads single rows if rests tell nearly all cursors, and otherwise the device's whole range.
+/// Conversations that become active from now on bring their cursors with them.
 void inbox::load_cursors(online_device& x) {
-  constexpr size_t scanned_for_one_read = 4;
-  auto most = std::min(state_.list.size() / scanned_for_one_read, limits::conversations_at_once);
   auto session = x.who->session;
-  std::vector<query> queries;
-  for (auto at = state_.list.begin(); at != state_.list.end() && queries.size() < most; ++at)
-    if (!x.seeded || !at->second.is_held_by(x.id))
-      queries.push_back(query::of_row(keys::cursor(state_.id, x.id, at->first)));
-  if (queries.size() == most)
+  if (!state_.list.indexed || state_.list.size() > limits::conversations_at_once)
     return load_cursors(session, {keys::cursors(state_.id, x.id), limits::conversations_at_once});
-  if (queries.empty())
-    return attached(x);
-  io_.load(std::move(queries), [this, session](const rows& found) {
+  std::vector<query> queries;
+  for (auto& [id, known] : state_.list)
+    queries.push_back(query::of_row(keys::cursor(state_.id, x.id, id)));
+  store_.read(std::move(queries), [this, session](const rows& found) {
     auto arrived = state_.device_of(session);
     if (arrived == nullptr)
       return;
@@ -105,10 +108,10 @@ void inbox::learn_cursors(online_device& x, const std::vector<row>& found) {
   for (auto& row : found)
     if (auto cursor = record::decode<record::cursor>(row.value.bytes())) {
       auto conversation = keys::conversation_at_end(row.key.bytes());
-      if (auto at = state_.list.find(conversation); at == state_.list.end())
-        x.conversations[conversation] = progress_at(*cursor, {});
-      else if (!x.seeded || !at->second.is_held_by(x.id))
+      if (auto at = state_.list.find(conversation); at != state_.list.end())
         x.conversations[conversation] = progress_at(*cursor, at->second);
+      else if (!state_.list.indexed)
+        x.conversations[conversation] = progress_at(*cursor, {});
     }
 }
 
@@ -127,16 +130,9 @@ std::string inbox::ticket_key_for(const online_device& x) {
 
 void inbox::attached(online_device& x) {
   x.cursors_loaded = true;
-  for (auto& held : std::exchange(x.resume, {})) {
-    auto at = state_.list.find(held.conversation);
-    if (at == state_.list.end())
-      continue;
-    auto& p = progress_of(x, at->first, at->second);
-    p.placed = true;
-    p.heard = std::max(p.heard, held.seq);
-    if (held.seq > p.acked)
-      p.sent = p.acked = held.seq; // Clamped when the head is known.
-  }
+  if (!x.resume.empty())
+    for (auto& [id, known] : state_.list)
+      apply_resume(x, id, known);
   if (!x.taken_back) {
     auto& parcel = state_.out->parcel_for(x.who->session);
     parcel.login = x.who;
@@ -154,11 +150,24 @@ void inbox::attached(online_device& x) {
   if (!others) // Nobody listened: every head may have moved.
     for (auto& [id, known] : state_.list)
       state_.list.set_head_known(known, false);
+  state_.list.receipts_changed = true;
+  store_.read_backlog(x);
+  if (!others)
+    store_.read_notes();
+  if (!state_.list.loading)
+    x.resume = std::vector<wire::cursor>{};
   delivery_.begin(x);
   if (!others)
     heads_.tell_rooms();
   presence_.show_all(x);
   presence_.changed();
+}
+
+void inbox::list_loaded() {
+  for (auto& x : state_.devices)
+    if (x.cursors_loaded)
+      x.resume = std::vector<wire::cursor>{};
+  delivery_.seed_new_devices();
 }
 
 // -- and go ---------------------------------------------------------------------------------
@@ -184,25 +193,22 @@ void inbox::on(const detach& x) {
     return;
   effect change;
   cursors_.put(change, *gone);
-  auto to_rest = rests_.update();
   presence_.forget(*gone);
   sessions_.end(change, gone->id);
   state_.devices.erase(state_.devices.begin() + (gone - state_.devices.data()));
   presence_.changed();
   sessions_.note(change);
   io_.write_droppable(std::move(change));
-  rests_.write(to_rest);
   if (!state_.devices.empty())
     return;
   cursors_.write();
   receipts_.send();
-  conversations_.forget();
   for (auto& [id, known] : state_.list) {
     known.own_known = false; // What is on its way is told to nobody here.
     state_.list.set_head_known(known, false);
   }
   heads_.tell_rooms();
-  conversations_.ask_again();
+  rests_.after_session();
 }
 
 // -- what others say of them ---------------------------------------------------------------
@@ -215,17 +221,15 @@ void inbox::on(const unsure& x) {
   for (auto session : gone)
     on(detach{session});
   presence_.resync(x);
-  auto is_concerned = false;
   for (auto& [id, known] : state_.list)
     if (x.concerns(shard_of(id))) {
-      is_concerned = true;
+      known.subscribed = known.subscribed && state_.devices.empty();
       known.own_known = false;
       state_.list.set_head_known(known, false);
     }
   if (!state_.devices.empty())
-    heads_.tell_rooms();
-  else if (is_concerned)
-    conversations_.ask_again();
+    store_.read_notes(x.shards);
+  heads_.tell_rooms();
 }
 
 void inbox::on(const pulse& x) {

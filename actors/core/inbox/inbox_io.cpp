@@ -68,6 +68,16 @@ void inbox_io::read_pages(key_range all, std::function<void(const std::vector<ro
        });
 }
 
+void inbox_io::erase_range(key_range all, std::function<void()> done) {
+  auto erase_page = [this](const std::vector<row>& page) {
+    effect change;
+    for (auto& row : page)
+      change.erase(row.key);
+    commit(std::move(change), [] {});
+  };
+  read_pages(all, erase_page, std::move(done));
+}
+
 void inbox_io::hash(std::string password, std::string hash,
                     std::function<void(const hashed&)> then) {
   (*hashes_)[++tokens_] = std::move(then);
@@ -86,8 +96,10 @@ void inbox_io::commit(effect what, std::function<void()> then) {
   commit(std::move(what), std::move(then), false);
 }
 
-void inbox_io::commit_for(const waiting_request& x, effect what, std::function<void()> then) {
+void inbox_io::commit_for(const waiting_request& x, effect what, std::function<void()> then,
+                          bool may_wait) {
   commit(std::move(what), std::move(then), false);
+  state_.out->appends.back().may_wait = may_wait;
   concerned_.push_back({appends_, {x.from->session, x.what.number}});
 }
 

@@ -46,13 +46,17 @@ public:
   void read_pages(key_range all, std::function<void(const std::vector<row>&)> each,
                   std::function<void()> done);
 
+  /// Erases a range of any size. `done` follows when the last append has been handed over.
+  void erase_range(key_range all, std::function<void()> done);
+
   /// Writes `what`; `then` follows when it is durable. What is too large for one append becomes
   /// several, of which a crash may leave only the first: the row that makes the others count comes
   /// last.
   void commit(effect what, std::function<void()> then);
 
-  /// The same for a request: whoever made it hears if it is refused.
-  void commit_for(const waiting_request& x, effect what, std::function<void()> then);
+  /// The same for a request: whoever made it hears if it is refused. See `append` for `may_wait`.
+  void commit_for(const waiting_request& x, effect what, std::function<void()> then,
+                  bool may_wait = false);
 
   /// Writes what a later life finds out again, if the disk takes nothing now.
   void write_droppable(effect what);

@@ -1,4 +1,5 @@
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/inbox/list/list_layout.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -38,7 +39,7 @@ void inbox::on(const membership_change& x) {
                      || box.sealed != x.sealed || box.picture != x.picture);
   auto& headstart = x.what.headstart;
   if (!fresh)
-    state_.places.discount(x.conversation, box);
+    state_.places.discount(box);
   box.kind = x.kind;
   box.title = x.what.title;
   box.version = version;
@@ -49,8 +50,9 @@ void inbox::on(const membership_change& x) {
   box.sealed = x.sealed;
   box.picture = x.picture;
   box.imported = headstart.delivered;
-  box.rest.state = record::rest_state::ended; // A room forgets the rest of a member who leaves.
-  if (moves) {                                // Worth showing.
+  box.large = false; // The room may have shrunk.
+  known.preview_upto = 0;
+  if (moves) { // Worth showing.
     box.since = state_.now.wall;
     box.settings.hidden_below = 0;
   }
@@ -64,30 +66,34 @@ void inbox::on(const membership_change& x) {
     known.delivered = std::max(box.joined - 1, headstart.delivered);
     known.counted = {};
     box.guest = x.what.guest;
+    box.added_by_person = box.guest && state_.format >= record::format_with_list_index;
   } else if (goes_on) { // The ordinal of the end was made up; that of the cursor is true.
     known.head = box.read_seq;
     known.head_ordinal = box.read_ordinal;
+  } else if (box.left != 0 && box.kind != wire::conversation_kind::direct) {
+    box.read_seq = std::max(box.read_seq, headstart.read);
   }
-  state_.places.count(x.conversation, box);
-  leave_one_of_too_many();
+  state_.places.count(box);
   if (goes_on && !enters)
     pushes_.before_return(x.conversation);
   else if (moves)
     pushes_.before_change(x.conversation);
   effect change;
-  change.put(keys::mailbox(state_.id, x.conversation), record::encode(box));
+  state_.put_mailbox(change, x.conversation);
   auto untold = renamed || (goes_on && !enters) || (fresh && box.imported != 0);
   io_.commit(std::move(change), [this, confirm, id = x.conversation, untold] {
     confirm();
     if (rare_)
       rare_->closing.go_on(id);
-    forget_past();
+    with_oldest(list_places::guest_room, &inbox::leave_as_guest);
+    with_oldest(list_places::past, &inbox::forget_past);
     if (state_.devices.empty())
       return;
+    list_.push_soon(id);
     auto& changed = state_.list.at(id);
     heads_.subscribe(id, changed);
     if (changed.box.left != 0) {
-      state_.out->rooms.push_back({id, unsubscribe{state_.id, state_.epoch}});
+      heads_.unsubscribe(id, changed);
       for (auto& to : state_.devices)
         delivery_.push_state(to, id, changed);
     }
@@ -118,90 +124,109 @@ void inbox::enters_late(conversation_id id, list_entry& x, ordinal_t before) {
     return;
   x.box.read_ordinal = before;
   effect change;
-  change.put(keys::mailbox(state_.id, id), record::encode(x.box));
+  state_.put_mailbox(change, id);
   io_.commit(std::move(change), [this, id] {
     for (auto& to : state_.devices)
       delivery_.push_state(to, id, state_.list.at(id));
   });
 }
 
-/// Users whom others put into rooms without end have a place all the same where they are wanted.
-void inbox::leave_one_of_too_many() {
-  auto id = state_.places.room_to_leave();
-  if (!id || !state_.account)
+/// Calls `use` with the oldest conversation of a kind, if there are too many of them.
+void inbox::with_oldest(record::list_place among, void (inbox::*use)(conversation_id)) {
+  auto use_active = [this, among, use] {
+    std::optional<std::pair<time_us, conversation_id>> oldest;
+    for (auto& [id, x] : state_.list)
+      if (std::pair age{x.box.since, id}; place_of(x.box) == among && (!oldest || age < *oldest))
+        oldest = age;
+    if (oldest && state_.is_open() && state_.places.has_too_many(among))
+      (this->*use)(oldest->second);
+  };
+  if (!state_.places.has_too_many(among))
     return;
+  if (!state_.list.indexed)
+    return use_active();
+  query first{keys::list_view(state_.id, list_layout::by_age(among)), limits::active_conversations};
+  store_.read({first}, [this, use_active](const rows& found) {
+    auto ids = conversations_in(found.results[0]);
+    std::erase_if(ids, [this](conversation_id id) { return state_.list.is_active(id); });
+    ids.resize(std::min<size_t>(ids.size(), 1));
+    store_.activate(std::move(ids), use_active);
+  });
+}
+
+/// The room may refuse, so it no longer counts either way.
+void inbox::leave_as_guest(conversation_id id) {
+  auto& x = state_.list.at(id);
+  state_.places.discount(x.box);
+  x.box.guest = false;
+  state_.places.count(x.box);
   auto who = std::make_shared<const origin>(on_behalf_of(state_.account->name, state_.tenant()));
-  auto bytes = wire::encode(wire::client_frame{0, wire::leave{*id}});
-  state_.out->rooms.push_back({*id, requests{who, {{0, wire::leave{*id}, bytes}}}});
+  auto bytes = wire::encode(wire::client_frame{0, wire::leave{id}});
+  state_.out->rooms.push_back({id, requests{who, {{0, wire::leave{id}, bytes}}}});
 }
 
 /// What lets a user in may come a second time, and late: so what was just left stays known.
-void inbox::forget_past() {
-  constexpr std::chrono::microseconds a_while = limits::left_known_for;
-  auto id = state_.places.past_to_forget(state_.now.wall - a_while.count());
-  if (!id || !state_.is_open()) // Deleting an account goes through the whole list.
+void inbox::forget_past(conversation_id id) {
+  auto is_old = [this](const list_entry& x) {
+    constexpr std::chrono::microseconds a_while = limits::left_known_for;
+    return x.box.left != 0 && x.box.since < state_.now.wall - a_while.count();
+  };
+  if (!is_old(state_.list.at(id)))
     return;
-  auto change = unlist(*id);
-  note_unlisted(state_, *id, change);
-  io_.write_droppable(std::move(change));
+  auto check = [this, id, is_old](list_entry& x, effect& change) {
+    auto is_due = is_old(x) && state_.places.has_too_many(list_places::past);
+    if (is_due)
+      note_unlisted(state_, id, change);
+    return is_due;
+  };
+  index_.remove(id, check, [this, id] {
+    list_.push_soon(id);
+    with_oldest(list_places::past, &inbox::forget_past);
+  });
 }
 
-/// Takes a conversation that the user has left out of the list.
-effect inbox::unlist(conversation_id id) {
-  auto at = state_.list.find(id);
-  effect change;
-  if (at == state_.list.end() || !state_.account)
-    return change;
-  change.erase(keys::mailbox(state_.id, id));
-  for (auto& x : state_.account->devices)
-    change.erase(keys::cursor(state_.id, x.id, id));
-  for (auto& x : state_.devices)
-    x.conversations.erase(id);
-  state_.places.discount(id, at->second.box);
-  state_.list.erase(id);
-  note_removal(state_, id, change);
-  return change;
+void inbox::on(const new_messages& x) {
+  if (auto at = state_.list.find(x.what->conversation); at != state_.list.end())
+    delivery_.take(x, at->second);
+  else
+    activate_for_devices(x.what->conversation);
+}
+
+/// The head is asked for only when a request needs it, because a large room tells many inboxes.
+void inbox::on(const row_changed& x) {
+  if (auto at = state_.list.find(x.conversation); at != state_.list.end())
+    at->second.outdated = true;
+  else
+    activate_for_devices(x.conversation);
+  list_.push_soon(x.conversation);
+}
+
+/// Without a device, the room's note is enough.
+void inbox::activate_for_devices(conversation_id id) {
+  if (state_.list.indexed && !state_.devices.empty())
+    store_.activate({id});
 }
 
 void inbox::on(const head& x) {
+  auto had_head = state_.list.is_active(x.conversation) && state_.list.at(x.conversation).head != 0;
   auto known = heads_.take(x);
   if (known == nullptr)
     return;
+  if (known->learn_changes(x.revisions, x.first) && had_head)
+    list_.push_soon(x.conversation); // The room's own news may have been lost.
   if (x.has_own) { // Also a second time: the first may have answered an earlier question.
     known->own_known = true;
     known->own_upto = std::max(known->own_upto, x.seq);
-    known->learn_revisions(x.revisions);
     cursors_.note_own(x.conversation, *known, x.own_seq, x.own_ordinal);
     receipts_.compare(x.conversation, *known, x.told);
   }
   heads_.settle(x.conversation);
-  heads_.go_on();
-}
-
-void inbox::on(const notes_found& x) {
-  heads_.ask_changed(x);
-  for (auto id : x.unchanged) {
-    auto known = heads_.take_unchanged(id, x.ticket);
-    if (known == nullptr)
-      continue;
-    auto& rest = known->box.rest;
-    receipts_.compare(id, *known, {state_.id, rest.shown, rest.truly, rest.discreet});
-    auto lacks_nothing = [&](const online_device& y) { return rests_for(y, id, *known); };
-    if (known->untold || state_.list.heads_known()
-        || !std::ranges::all_of(state_.devices, lacks_nothing))
-      heads_.settle(id);
-  }
-  if (state_.devices.empty())
-    conversations_.go_on();
-  heads_.go_on();
 }
 
 /// What waited for the head goes on.
 void inbox::head_known(conversation_id id) {
   tell_state(id);
   delivery_.go_on(id);
-  if (state_.list.heads_known() || state_.devices.empty())
-    conversations_.go_on();
 }
 
 } // namespace parley::core

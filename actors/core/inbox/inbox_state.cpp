@@ -1,4 +1,5 @@
 #include "actors/core/inbox/inbox_state.hpp"
+#include "actors/core/inbox/list/list_layout.hpp"
 #include "schema/tenants.hpp"
 
 #include <algorithm>
@@ -82,6 +83,34 @@ effect inbox_state::account_row() {
   listed.follow(id, *account, format, result);
   result.put(keys::account(id), record::encode(*account));
   return result;
+}
+
+void inbox_state::put_mailbox(effect& to, conversation_id conversation, bool durable) {
+  auto at = list.find(conversation);
+  if (at == list.end())
+    return;
+  put_active(to, conversation, durable);
+  at->second.rest_ticket = 0;
+  at->second.box_dirty = false;
+  to.put(keys::mailbox(id, conversation), record::encode(at->second.box));
+}
+
+void inbox_state::put_active(effect& to, conversation_id conversation, bool durable) {
+  auto at = list.indexed ? list.find(conversation) : list.end();
+  if (at == list.end() || at->second.marked)
+    return;
+  at->second.marked = durable;
+  to.put(keys::list_entry(id, list_layout::active, 0, conversation),
+         record::encode(record::counter{1}));
+}
+
+const record::rest* inbox_state::indexed_rest(const record::mailbox& x) const noexcept {
+  return list.indexed && x.rest && x.rest->number >= account->list_index.first_rest ? x.rest.get()
+                                                                                    : nullptr;
+}
+
+uint64_t inbox_state::listed_tenant(const origin& who) const {
+  return lists_tenants() ? list_layout::tenant_of(who.tenant) : 0;
 }
 
 wire::visibility inbox_state::visibility() const noexcept {

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "actors/core/access/caller.hpp"
-#include "actors/core/inbox/delivery/conversation_list.hpp"
-#include "actors/core/inbox/delivery/list_places.hpp"
 #include "actors/core/inbox/delivery/online_device.hpp"
+#include "actors/core/inbox/list/conversation_list.hpp"
+#include "actors/core/inbox/list/list_places.hpp"
 #include "actors/core/inbox/logins/token_keys.hpp"
 #include "actors/core/inbox/people/stranger_rules.hpp"
 #include "actors/core/policy/policy_view.hpp"
@@ -29,6 +29,7 @@ struct inbox_state {
   uint64_t epoch; ///< In which the inbox woke.
   ec failure = ec::none;
   bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
+  bool in_cluster = false;
   uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.
   settings_ptr settings;
   std::vector<online_device> devices;
@@ -98,6 +99,23 @@ struct inbox_state {
 
   /// The account as it is to be written, with its rows in a directory.
   effect account_row();
+
+  /// Puts the row of an active conversation. Whoever writes `durable` rows must not drop them.
+  void put_mailbox(effect& to, conversation_id conversation, bool durable = true);
+
+  /// Puts the row by which a later life finds that a conversation is active.
+  void put_active(effect& to, conversation_id conversation, bool durable = true);
+
+  /// Returns the rest of a conversation if the index has it, or null.
+  const record::rest* indexed_rest(const record::mailbox& x) const noexcept;
+
+  /// A service without a tenant has rooms of all tenants, and each request sees those of one.
+  bool lists_tenants() const noexcept {
+    return account && account->role == record::role::service && account->tenant.empty();
+  }
+
+  /// The `mailbox::tenant` of the conversations that this caller sees.
+  uint64_t listed_tenant(const origin& who) const;
 
   /// Who may see how the user is.
   wire::visibility visibility() const noexcept;

@@ -1,7 +1,7 @@
 #include "actors/core/inbox/notification_feed.hpp"
 
 #include "actors/core/base/page.hpp"
-#include "actors/core/inbox/delivery/mentions.hpp"
+#include "actors/core/inbox/list/mentions.hpp"
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "actors/core/timeline/named_rows.hpp"
@@ -29,7 +29,7 @@ void notification_feed::on(const absence_note& x) {
     state_.out->tell_relay(to, what);
   };
   auto at = state_.list.find(x.conversation);
-  if (at == state_.list.end() && state_.account && !state_.is_open())
+  if (at == state_.list.end() && state_.account && (!state_.is_open() || !state_.devices.empty()))
     return io_.commit({}, confirm);
   if (at == state_.list.end())
     return; // Is told of it soon, and of this again.
@@ -43,13 +43,14 @@ void notification_feed::on(const absence_note& x) {
   if (!wanted || people_.has_blocked(sender)
       || (x.what.users.front().only_mentioned && !may_mention))
     return io_.commit({}, confirm);
-  std::vector<query> queries{gone_behind(x.conversation, box.read_seq)};
+  std::vector<query> queries{gone_behind(x.conversation, box.read_seq),
+                             uncounted_behind(x.conversation, state_.id, box.read_seq)};
   add_mention_queries(x.conversation, state_.id, box.read_seq + 1, x.what.seq,
                       limits::noticed_mentions, queries);
   io_.load(std::move(queries), [this, x, confirm](const rows& found) {
-    auto mentions = std::span{found.results}.subspan(1);
-    auto gone =
-      count_gone(found.results[0], state_.list.at(x.conversation).box.read_seq, x.what.seq);
+    auto mentions = std::span{found.results}.subspan(2);
+    auto gone = excluded_messages{found.results[0], found.results[1]}.count(
+      state_.list.at(x.conversation).box.read_seq, x.what.seq);
     write(x, count_welcome(mentions, limits::noticed_mentions, state_, people_), gone, confirm);
   });
 }

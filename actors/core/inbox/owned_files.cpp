@@ -196,7 +196,7 @@ void owned_files::on(const check_file& x) {
   state_.use();
   if (is_foreign(x))
     return io_.commit({}, [this, x] { answer(x, false); });
-  if (state_.list.find(x.asker) == state_.list.end()) {
+  if (!state_.list.contains(x.asker)) {
     effect note;
     note_unlisted(state_, x.asker, note);
     io_.commit(std::move(note), [] {});

@@ -143,6 +143,7 @@ struct subscribe {
   seq_t joined = 0;      ///< Where the last stay begins that the inbox knows.
   bool want_own = false; ///< Also asks for what only the disk knows after a crash.
   bool once = false;     ///< Only asks how far it goes: nobody listens.
+  time_us ticket = 0;    ///< The head repeats it.
 };
 
 struct unsubscribe {
@@ -167,10 +168,12 @@ struct ask_rest {
   seq_t seq = 0;
   uint64_t revisions = 0;
   receipt told{};
+  seq_t first = 0; ///< Retention has deleted what is before it.
 };
 
 /// Stands for a subscribe or an unsubscribe to each of a user's resting conversations in one shard.
-/// The shard takes it, and reads the user's notes instead of the heads.
+/// The shard takes it, and reads the user's notes instead of the heads. Only release 0.4.0 sends
+/// it.
 struct resting_rooms {
   enum class verb : uint16_t { ask, listen, leave };
 
@@ -270,9 +273,15 @@ struct reachable {
   bool yes = false;
 };
 
-using room_event = one_of<
-  std::variant<requests, subscribe, unsubscribe, receipt, user_checked, file_checked, tick,
-               dispatch, command, wipe_order, place_order, tenant_news, ask_rest, resting_rooms>>;
+/// All addressees of an outbox row with `room_waits` have stored it.
+struct outbox_delivered {
+  uint64_t version = 0;
+};
+
+using room_event =
+  one_of<std::variant<requests, subscribe, unsubscribe, receipt, user_checked, file_checked, tick,
+                      dispatch, command, wipe_order, place_order, tenant_news, ask_rest,
+                      resting_rooms, outbox_delivered>>;
 extern template struct one_of<room_event::variant>;
 
 struct room_mail {
@@ -291,7 +300,7 @@ struct stored_message {
   device_id device;
   uint64_t counter = 0;   ///< 0: a membership event.
   frame bytes;            ///< As it is stored, and as it is pushed.
-  bool marks_read = true; ///< It is neither aside nor apart, so its sender has read all before it.
+  bool marks_read = true; ///< Its sender has read all before it.
 };
 
 /// Consecutive messages of one conversation. Shared by all who are told.
@@ -317,6 +326,12 @@ struct show {
   bool slow = false;      ///< It goes by the slow lane: it is a receipt, or for a crowd.
 };
 
+/// Something other than a new message may have changed a member's counts or preview.
+struct row_changed {
+  conversation_id conversation;
+  bool slow = false;
+};
+
 /// How far a conversation goes, at most to the end of the stay that the inbox
 /// knows; answers subscribe.
 struct head {
@@ -332,6 +347,9 @@ struct head {
   seq_t own_seq = 0;
   ordinal_t own_ordinal = 0;
   uint64_t revisions = 0;
+  seq_t first = 0;
+
+  time_us ticket = 0; ///< That of the question; 0: there was none, or the node is of release 0.4.0.
 };
 
 /// Answers ask_rest once the decision is durable. A large room refuses.
@@ -505,14 +523,16 @@ using inbox_event = one_of<std::variant<
   requests, new_messages, show, head, check_user, membership_change, detach, pulse, hashed, unsure,
   reachable, tick, file_held, take_file, check_file, naming_change, unneeded_file, contact_news,
   presence_note, absence_note, command, closing_due, invitation_news, wipe_order, dispatcher_rows,
-  missed_messages, token_news, push_result, tenant_news, rest_decided, notes_found>>;
+  missed_messages, token_news, push_result, tenant_news, rest_decided, notes_found, row_changed>>;
 extern template struct one_of<inbox_event::variant>;
 
 /// Returns true if the event goes by the slow lane.
 inline bool is_slow(const inbox_event& x) noexcept {
   auto news = std::get_if<new_messages>(&x);
   auto shown = std::get_if<show>(&x);
-  return (news != nullptr && news->slow) || (shown != nullptr && shown->slow);
+  auto changed = std::get_if<row_changed>(&x);
+  return (news != nullptr && news->slow) || (shown != nullptr && shown->slow)
+         || (changed != nullptr && changed->slow);
 }
 
 struct inbox_mail {
@@ -522,9 +542,11 @@ struct inbox_mail {
 
 /// What a room tells those of its subscribers that live in one shard.
 struct tell {
+  using news = std::variant<new_messages, show, row_changed>;
+
   conversation_id conversation;
   std::vector<user_id> to;
-  std::variant<new_messages, show> what;
+  news what;
 
   /// Returns true if so many are told that the work for them yields to all other work.
   bool is_for_crowd() const noexcept {
@@ -601,7 +623,8 @@ struct outbox_added {
   record::outbox row;
   session_id to;
   uint64_t request = 0;
-  bool pending = false; ///< The answer says so in any case.
+  bool pending = false;    ///< The answer says so in any case.
+  bool room_waits = false; ///< The room gets outbox_delivered.
 };
 
 /// An inbox has failed, perhaps between storing an outbox row and telling of it.

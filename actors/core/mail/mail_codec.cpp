@@ -310,7 +310,7 @@ bool get_message(capnp::Data::Reader in, std::vector<stored_message>& all) {
   auto x = decoded ? std::get_if<wire::message>(&decoded->body) : nullptr;
   if (x != nullptr)
     all.push_back({x->seq, x->ordinal, x->time, x->sender, x->device, x->counter, std::move(bytes),
-                   x->aside == 0 && !x->apart});
+                   x->aside == 0 && !x->apart && !x->keeps_unread});
   return x != nullptr;
 }
 
@@ -321,6 +321,10 @@ bool get_fields(Tell::Reader in, tell& x) {
   mapping::get(in.getUsers(), x.to);
   if (x.to.empty())
     return false;
+  if (in.isRowChanged()) {
+    x.what = row_changed{x.conversation};
+    return true;
+  }
   if (in.isShow())
     return mapping::get(in.getShow(),
                         x.what.emplace<show>(show{{}, in.getDroppable(), in.getLive()}).bytes);
@@ -335,6 +339,8 @@ bool get_fields(Tell::Reader in, tell& x) {
 void put_fields(Tell::Builder out, const tell& x) {
   mapping::put(out.initConversation(), x.conversation);
   mapping::put(out.initUsers(count_of(x.to)), x.to);
+  if (std::holds_alternative<row_changed>(x.what))
+    return out.setRowChanged();
   if (auto shown = std::get_if<show>(&x.what)) {
     out.setDroppable(shown->droppable);
     out.setLive(shown->live);

@@ -73,6 +73,8 @@ struct origin {
   uint64_t token = 0;        ///< The fingerprint of the credential (access/caller.hpp).
   uint64_t signer = 0;       ///< The name of the cluster key behind its tickets, if there is one.
   caller_kind kind = caller_kind::anonymous;
+  bool row_updates = false; ///< As in wire::login.
+  uint32_t max_backlog = 0;
 
   bool lacks(user_right x) const noexcept {
     return ((denied | (confined ? denied_to_confined : 0)) & set_of(x)) != 0;

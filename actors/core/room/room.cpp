@@ -34,8 +34,8 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       away_(state_, log_, online_), notes_(state_, log_, online_), kept_(state_, log_, reads_),
       pace_(state_, log_), subjects_(state_, log_, reads_),
       redaction_(state_, log_, reads_, results_, subjects_, notes_),
-      threads_(state_, log_, reads_, subjects_),
-      sends_(state_, log_, checks_, results_, away_, notes_, online_, pace_, threads_),
+      threads_(state_, log_, reads_, subjects_), late_(state_, log_, reads_),
+      sends_(state_, log_, checks_, results_, away_, notes_, online_, pace_, threads_, late_),
       lists_(state_, log_, reads_), history_(state_, log_, reads_),
       tasks_(state_, log_, reads_, redaction_, notes_, backlog_), indexer_(state_, log_, reads_) {
   // nop
@@ -50,7 +50,7 @@ room::rare_parts::rare_parts(room& owner)
       growing(owner.state_, owner.log_, owner.results_, owner.online_, owner.pace_, owner.sends_,
               owner.threads_),
       revisions(owner.state_, owner.log_, owner.reads_, owner.subjects_, owner.redaction_,
-                owner.checks_, owner.results_, owner.pace_, trail, owner.notes_),
+                owner.checks_, owner.results_, owner.pace_, trail, owner.notes_, owner.late_),
       contacts(owner.state_, owner.log_, owner.checks_),
       members(owner.state_, owner.log_, owner.checks_, trail),
       moderation(owner.state_, owner.log_, owner.checks_, trail),
@@ -176,6 +176,7 @@ void room::load(const rows& found) {
   if (reads_settings_)
     take_settings_row(found.results[7], state_.settings, *state_.out);
   places_.load(found.results.size() > 6 ? found.results[6] : std::vector<row>{});
+  load_rests();
   loaded_ = true;
   auto early = std::move(*std::exchange(early_, {}));
   for (auto& [user, x] : early.wishes)
@@ -185,7 +186,7 @@ void room::load(const rows& found) {
   for (auto& x : found.results[3])
     if (auto row = record::decode<record::outbox>(x.value.bytes())) {
       log_.skip_version(row->version);
-      state_.out->tell_relay(shard_of(state_.id), outbox_added{*std::move(row), {}, 0});
+      relay({*std::move(row), {}, 0});
     }
   for (auto& [user, x] : early.rests)
     decide_rest(x);
@@ -204,11 +205,29 @@ void room::load(const rows& found) {
     log_.reorder(); // An earlier format has no entries.
   // An earlier life may have stored something and told nobody.
   for (auto user : online_)
-    state_.out->inboxes.push_back(
-      {user, head{state_.id, state_.head, state_.ordinal, state_.last_time}});
+    state_.out->inboxes.push_back({user, head_for(user)});
   tasks_.follow_timer();
   tasks_.look();
   kept_.look();
+}
+
+head room::head_for(user_id member) const {
+  head result{state_.id, state_.head, state_.ordinal, state_.last_time};
+  if (state_.conversation) {
+    result.revisions = state_.conversation->revisions + state_.members.find(member)->hides;
+    result.first = state_.conversation->first;
+  }
+  return result;
+}
+
+/// An earlier life may have written a note and told nobody.
+void room::load_rests() {
+  for (auto& [user, member] : state_.members.members()) {
+    if (member.rests)
+      online_.add_resting(user);
+    if (member.has_note && state_.rules.format >= record::format_with_list_index)
+      state_.out->tells.push_back({state_.id, {user}, row_changed{state_.id}});
+  }
 }
 
 void room::on(requests&& x) {
@@ -288,13 +307,16 @@ void room::decide_rest(const ask_rest& x) {
   if (failed() || member == nullptr || !state_.conversation || state_.rules.writes_fail
       || state_.rules.format < record::format_with_changes)
     return;
-  auto is_small = state_.members.size() <= limits::resting_members;
+  auto is_small = state_.members.size() <= limits::resting_members && !state_.is_live();
   auto is_unchanged = member->joined == x.joined && state_.head == x.seq
+                      && state_.conversation->first == x.first
                       && state_.conversation->revisions + member->hides == x.revisions;
   if (is_small && !is_unchanged)
     return;
-  if (is_small)
+  if (is_small) {
     state_.members.begin_rest(user, log_.rows());
+    log_.building().resting.push_back(user);
+  }
   log_.building().to_inboxes.push_back({user, rest_decided{state_.id, x.ticket, is_small}});
   log_.flush();
 }
@@ -349,6 +371,10 @@ void room::take_while_ending(room_event& x) {
   run();
 }
 
+void room::on(const outbox_delivered& x) {
+  responses_.on(x, *state_.out);
+}
+
 void room::on(const user_checked& x) {
   if (checks_.take(x))
     run();
@@ -370,6 +396,8 @@ void room::on(const tick& x) {
   }
   if (has_skipped || state_.now.steady >= places_.deadline())
     places_.tick(log_);
+  if (state_.now.steady >= responses_.deadline())
+    responses_.release(*state_.out);
   sends_.tick();
   if (growing_messages() != 0)
     last_used_ = state_.now.steady;
@@ -400,14 +428,14 @@ std::chrono::microseconds room::next_deadline() const {
     return rare_->end.deadline();
   return earliest(cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
                   places_.deadline(), rare_ ? rare_->growing.deadline() : never, tasks_.deadline(),
-                  last_used_ + patience());
+                  responses_.deadline(), last_used_ + patience());
 }
 
 bool room::idle(moment now) const {
-  return loaded_ && !is_ending() && !end_order_ && backlog_.empty() && log_.in_flight() == 0
-         && !log_.ends_lazily() && reads_.size() == 0 && !kept_.owes_reclaiming()
-         && cursors_.size() == 0 && !has_wipes() && !tasks_.is_due() && growing_messages() == 0
-         && places_.deadline() == never && now.steady >= last_used_ + patience();
+  return loaded_ && !is_ending() && !end_order_ && open() == 0 && !log_.ends_lazily()
+         && reads_.size() == 0 && !kept_.owes_reclaiming() && cursors_.size() == 0 && !has_wipes()
+         && !tasks_.is_due() && growing_messages() == 0 && places_.deadline() == never
+         && now.steady >= last_used_ + patience();
 }
 
 /// A room without online members is passivated early.
@@ -558,7 +586,12 @@ bool room::may_be_repeat(const waiting_request& x) const {
 
 void room::release(pending_append& done, untold& news) {
   auto& out = *state_.out;
-  move_behind(out.parcels, done.answers);
+  for (auto& added : done.outbox)
+    relay(std::move(added));
+  if (responses_.is_holding())
+    responses_.add(done.answers);
+  else
+    move_behind(out.parcels, done.answers);
   if (news.bytes + done.bytes_to_come > limits::append_bytes)
     publish(news);
   news.bytes += done.bytes_to_come;
@@ -572,12 +605,16 @@ void room::release(pending_append& done, untold& news) {
       cursors_.note_sent(x.sender, x.seq, online_);
   }
   move_behind(news.messages, done.messages);
-  if (!done.removed.empty() || !done.shows.empty())
+  if (!done.removed.empty() || !done.shows.empty() || !done.resting.empty() || done.changes_rows)
     publish(news);
-  for (auto user : done.removed)
+  if (done.changes_rows)
+    online_.tell(state_.id, row_changed{state_.id}, out);
+  for (auto user : done.resting)
+    online_.add_resting(user);
+  for (auto user : done.removed) {
     online_.remove(user); // Who is in again subscribes with the new stay.
-  for (auto& added : done.outbox)
-    out.tell_relay(shard_of(state_.id), std::move(added));
+    online_.remove_resting(user);
+  }
   for (auto& x : done.confirmed)
     out.tell_relay(shard_of(x.conversation), x);
   move_behind(out.tells, done.shows);
@@ -590,17 +627,25 @@ void room::release(pending_append& done, untold& news) {
     out.webhooks.emplace_back(std::move(x));
 }
 
+void room::relay(outbox_added&& x) {
+  responses_.wait_for(x, state_.now.steady);
+  state_.out->tell_relay(shard_of(state_.id), std::move(x));
+}
+
 void room::publish(untold& news) {
   auto what = std::exchange(news, {});
-  if (!what.messages.empty())
-    online_.tell(state_.id,
-                 new_messages{std::make_shared<const burst>(
-                   burst{state_.id, std::move(what.messages), state_.now.steady})},
-                 *state_.out);
+  if (what.messages.empty())
+    return;
+  online_.tell(state_.id,
+               new_messages{std::make_shared<const burst>(
+                 burst{state_.id, std::move(what.messages), state_.now.steady})},
+               *state_.out);
+  online_.end_rests(state_.now.steady);
 }
 
 void room::fail(ec code) {
   state_.failure = code;
+  responses_.release(*state_.out); // Their appends are durable.
   log_.fail(code);
   for (auto& x : backlog_)
     log_.refuse(x, code);

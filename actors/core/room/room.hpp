@@ -12,6 +12,7 @@
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/members/absentees.hpp"
 #include "actors/core/room/members/audience.hpp"
+#include "actors/core/room/members/held_responses.hpp"
 #include "actors/core/room/members/inbox_checks.hpp"
 #include "actors/core/room/members/member_cursors.hpp"
 #include "actors/core/room/members/member_keys.hpp"
@@ -121,7 +122,7 @@ public:
 
   /// Requests that wait for an answer, and appends for the journal.
   size_t open() const noexcept {
-    return backlog_.size() + log_.in_flight();
+    return backlog_.size() + log_.in_flight() + (responses_.is_holding() ? 1 : 0);
   }
 
 private:
@@ -203,6 +204,7 @@ private:
   void on(const receipt& x);
   void on(const ask_rest& x);
   void on(const resting_rooms&) {} // The shard takes it.
+  void on(const outbox_delivered& x);
   void on(const user_checked& x);
   void on(const file_checked& x);
   void on(const tick& x);
@@ -245,7 +247,10 @@ private:
       lazily(&rare_parts::signals), lazily(&rare_parts::reminders), lazily(&rare_parts::scheduled));
   }
 
+  head head_for(user_id member) const;
+  void load_rests();
   void release(pending_append& done, untold& news);
+  void relay(outbox_added&& x);
   void publish(untold& news);
   void fail(ec code);
   void write_cursors();
@@ -271,6 +276,7 @@ private:
   lookups reads_;
   webhook_places places_;
   room_log log_;
+  held_responses responses_;
   inbox_checks checks_;
   room_policies policies_;
   std::unique_ptr<tenant_news> end_order_; ///< Until the tenant is known to be deleted.
@@ -286,6 +292,7 @@ private:
   subjects subjects_;
   redaction redaction_;
   threads threads_;
+  late_writes late_;
   send_requests sends_;
   list_requests lists_;
   history_requests history_;

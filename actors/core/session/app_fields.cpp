@@ -115,6 +115,23 @@ struct has_policy_field {
   }
 };
 
+struct has_exact_list_field {
+  bool operator()(const wire::list_conversations& x) const {
+    return x.current || x.previews;
+  }
+
+  bool operator()(const wire::read_history& x) const {
+    return x.folded;
+  }
+
+  template <class T>
+  bool operator()(const T& x) const {
+    if constexpr (requires { x.unseen_from; })
+      return x.unseen_from != 0;
+    return false;
+  }
+};
+
 struct has_spans {
   bool operator()(const wire::revise& x) const {
     return x.what.content.has_mention_spans();
@@ -135,6 +152,8 @@ struct has_spans {
 } // namespace
 
 uint16_t format_of(const wire::client_body& x) {
+  if (x.visit(has_exact_list_field{}))
+    return record::format_with_list_index;
   if (has_additions(x))
     return record::format_with_additions;
   if (x.visit(has_policy_field{}))

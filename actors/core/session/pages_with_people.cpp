@@ -84,6 +84,8 @@ struct named_users {
         add(one.title);
       if (!one.last.empty())
         lasts.push_back(one.last);
+      if (!one.preview.empty())
+        lasts.push_back(one.preview);
     }
     add_records(lasts);
   }

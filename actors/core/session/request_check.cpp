@@ -519,6 +519,8 @@ struct body_check {
   complaint operator()(const wire::list_conversations& x) const {
     if (x.which > wire::conversation_list::hidden)
       return ec::malformed;
+    if (x.wants_cursor() && x.current)
+      return {ec::malformed, "a cursor is for the whole list: leave out 'current'"};
     if (x.wants_cursor() && (x.after || x.unread || !x.tag.empty()))
       return {ec::malformed,
               "a cursor is for the whole list: leave out 'page', 'tag' and 'unread'"};

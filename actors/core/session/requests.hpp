@@ -77,6 +77,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_policy, record::format_with_policy},
   {wire::feature_changes, record::format_with_changes},
   {wire::feature_additions, record::format_with_additions},
+  {wire::feature_exact_list, record::format_with_list_index},
 });
 
 /// What requests of the feature `safety` have in common.

@@ -86,6 +86,7 @@ void outbox_relay::on(outbox_added&& x) {
       mine.missing.insert(x.row.wipe.users.begin(), x.row.wipe.users.end());
     mine.row = std::move(x.row);
   }
+  mine.room_waits = mine.room_waits || x.room_waits;
   if (x.request != 0) {
     mine.answer_to = x.to;
     mine.request = x.request;
@@ -113,6 +114,8 @@ void outbox_relay::on(const outbox_confirmed& x) {
   if (row.row.walk.service)
     return page_done(row);
   answer(row, row.pending);
+  if (row.room_waits)
+    out_->rooms.push_back({x.conversation, outbox_delivered{x.version}});
   delivered_[at->first] = 0;
   wiping_ -= row.row.wiped.size();
   rows_.erase(at);

@@ -53,6 +53,7 @@ private:
     session_id answer_to;
     uint64_t request = 0; ///< 0 once answered.
     bool pending = false; ///< The answer says so in any case.
+    bool room_waits = false;
     std::chrono::microseconds answer_at = never;
     std::chrono::microseconds repeat_at = never;
     unsigned tries = 0;

@@ -410,7 +410,8 @@ private:
   static bool is_for_this_node(const What& x) {
     auto stays = [](const command* y) { return y != nullptr && !travels(*y->what); };
     if constexpr (std::is_same_v<What, room_event>)
-      return stays(std::get_if<command>(&x)) || std::holds_alternative<place_order>(x);
+      return stays(std::get_if<command>(&x)) || std::holds_alternative<place_order>(x)
+             || std::holds_alternative<outbox_delivered>(x);
     else if constexpr (std::is_same_v<What, inbox_event>)
       return stays(std::get_if<command>(&x)) || std::holds_alternative<hashed>(x)
              || std::holds_alternative<dispatcher_rows>(x)

@@ -104,6 +104,7 @@ void subscriptions::answered(const rows& found, actions& out) {
   for (auto& [conversation, x] : asked.mapped()) {
     head answer;
     answer.conversation = conversation;
+    answer.ticket = x.ticket;
     for (auto& row : *next++)
       if (auto last = wire::decode_server(row.value)) {
         auto& message = std::get<wire::message>(last->body);
@@ -117,6 +118,10 @@ void subscriptions::answered(const rows& found, actions& out) {
         knows = member->joined == x.joined && member->left == 0;
         answer.told = {x.user, member->shown, member->truly, member->discreet, blocked_by(*member)};
         answer.revisions = member->hides;
+        if (member->own) {
+          answer.own_seq = member->own->seen;
+          answer.own_ordinal = member->own->seen_ordinal;
+        }
       }
     answer.has_own = x.want_own;
     if (x.want_own)
@@ -128,8 +133,10 @@ void subscriptions::answered(const rows& found, actions& out) {
           }
     if (x.want_own)
       for (auto& row : *next++)
-        if (auto room = record::decode<record::conversation>(row.value.bytes()))
+        if (auto room = record::decode<record::conversation>(row.value.bytes())) {
           answer.revisions += room->revisions;
+          answer.first = room->first;
+        }
     // Who was let out, and perhaps in again, hears of that first: the inbox asks
     // again then.
     if (knows)

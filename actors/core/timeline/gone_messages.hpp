@@ -4,11 +4,13 @@
 #include "schema/peer/shard_read.hpp"
 #include "schema/record.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <vector>
 
-// A message that has disappeared or was erased by an order keeps its ordinal, but is unread for
-// nobody. Its room sets a bit for it, and whoever counts unread messages subtracts these bits.
+// A message that was recalled or has disappeared keeps its ordinal, but is unread for nobody. Its
+// room sets a bit for it. A message that one user has hidden, or has written without reading, gets
+// a row for that user. Unread counts subtract both.
 
 namespace parley::core {
 
@@ -42,5 +44,41 @@ inline uint64_t count_gone(const std::vector<row>& found, seq_t read, seq_t head
   }
   return result;
 }
+
+/// Returns the query for the messages behind `read` that do not count for this user.
+inline query uncounted_behind(conversation_id in, user_id user, seq_t read) {
+  return {{keys::uncounted(in, user, read + 1), keys::uncounted(in, user, UINT64_MAX)},
+          limits::uncounted_rows};
+}
+
+/// The results of both queries.
+struct excluded_messages {
+  std::vector<row> gone{};
+  std::vector<row> uncounted{};
+
+  /// Returns how many of the messages behind `read`, up to `head`, do not count.
+  uint64_t count(seq_t read, seq_t head) const {
+    auto result = count_gone(gone, read, head);
+    for (auto& x : uncounted)
+      if (auto seq = seq_of(x); read < seq && seq <= head && !is_gone(seq))
+        ++result;
+    return result;
+  }
+
+  bool is_uncounted(seq_t seq) const {
+    return std::ranges::binary_search(uncounted, seq, {}, seq_of);
+  }
+
+private:
+  static seq_t seq_of(const row& x) {
+    return keys::seq_at_end(x.key.bytes());
+  }
+
+  bool is_gone(seq_t seq) const {
+    auto at = std::ranges::lower_bound(gone, seq, {}, seq_of);
+    return at != gone.end() && seq_of(*at) - seq < keys::seqs_per_gone_row
+           && (gone_bits(*at) & gone_bit(seq)) != 0;
+  }
+};
 
 } // namespace parley::core

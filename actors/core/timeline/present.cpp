@@ -4,6 +4,8 @@
 #include "schema/client/content.hpp"
 #include "schema/rows/message_row.hpp"
 
+#include <algorithm>
+
 namespace parley::core {
 
 std::optional<wire::message> written(const frame& bytes) {
@@ -27,7 +29,7 @@ std::vector<frame> messages_of(const frame& row) {
 }
 
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit,
-              const std::vector<uint64_t>& chosen) {
+              const record::reacted& own) {
   auto found = now.empty() ? std::nullopt : wire::decode_server(bytes);
   auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
   if (message == nullptr)
@@ -50,11 +52,12 @@ frame present(const frame& bytes, const record::revised& now, const frame& last_
       shown.edited = now.edits.back();
     }
   for (auto& x : now.reactions)
-    shown.reactions.push_back({x.what, x.count, x.records.empty() ? 0 : x.records.back()});
+    shown.reactions.push_back({x.what, x.count, x.records.empty() ? 0 : x.records.back(),
+                               std::ranges::count(own.with, x.what) != 0});
   for (auto& x : now.annotations)
     shown.annotations.push_back({x.name, x.data, x.seq, x.picture});
   if (now.tally.seq != 0)
-    shown.tally = std::make_shared<const wire::tally>(tally_of(now.tally, chosen));
+    shown.tally = std::make_shared<const wire::tally>(tally_of(now.tally, own.chosen));
   message->body = std::move(shown);
   return wire::encode_answer(0, std::move(*message));
 }

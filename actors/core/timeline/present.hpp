@@ -14,9 +14,9 @@ std::optional<wire::message> written(const frame& bytes);
 /// Those of a row; of a damaged one, those before the damage.
 std::vector<frame> messages_of(const frame& row);
 
-/// A message as it is now: with the edit, in `last_edit`, that has what it says. `chosen` is the
-/// reader's vote in its poll.
+/// A message as it is now: with the edit, in `last_edit`, that has what it says. `own` has the
+/// reader's vote, and the reactions that are marked as the reader's.
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit,
-              const std::vector<uint64_t>& chosen = {});
+              const record::reacted& own = {});
 
 } // namespace parley::core

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A backend whose list is full goes on creating rooms, and manages the old ones.
+"""A backend goes on creating rooms beyond the limit of earlier releases, and manages the old ones.
 
 PARLEYD_BEFORE names the parleyd that fills the list, such as one of disk format 10. Without it the
 current one does.
@@ -34,7 +34,7 @@ class FullList(Requests):
     def is_managed(self, room: str) -> bool:
         return self.does(self.key, f"GET rooms/{room}").get("managed", False)
 
-    def test_a_service_with_a_full_list_creates_more_rooms_and_manages_old_ones(self) -> None:
+    def test_a_service_with_a_long_list_creates_more_rooms_and_manages_old_ones(self) -> None:
         self.node = self.enterContext(Node(program=os.environ.get("PARLEYD_BEFORE", PARLEYD)))
         self.key = add_key(self.node, "rooms")
         old = self.create(FULL)
@@ -46,9 +46,9 @@ class FullList(Requests):
 
         new = self.create(MORE)
         self.assertEqual(len(set(old + new)), FULL + MORE)
-        self.assertEqual(self.length_of_list("shop"), FULL)
+        wait_for(lambda: self.length_of_list("shop") == FULL + MORE)
         self.assertEqual([self.is_managed(x) for x in (old[0], old[-1], new[0], new[-1])],
-                         [False, False, True, True])
+                         [False] * 4)
 
         ada, bob = self.user(), self.user()
         self.does(self.key, f"PATCH rooms/{old[0]}", {"managed": True})

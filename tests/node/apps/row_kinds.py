@@ -44,6 +44,8 @@ COMPARES = Check.COMPARES
 OF_SHARDS = {
     "a user": Kind(KEPT, BLANK),
     "b user conversation": Kind(KEPT, GONE, COMPARES),
+    "4 user view number conversation": Kind(OWN, GONE, untried="it needs a long list"),
+    "5 user scope": Kind(OWN, GONE, untried="it needs a long list"),
     "k user user": Kind(KEPT, GONE, COMPARES),  # Only blocks move.
     "v user device conversation": Kind(LEFT, GONE, COMPARES),
     "c conversation": Kind(KEPT, BLANK, COMPARES),
@@ -58,6 +60,7 @@ OF_SHARDS = {
     "w conversation user": Kind(KEPT, GONE),  # Only bans move.
     "q conversation user seq": Kind(KEPT, GONE),
     "h conversation user seq": Kind(KEPT, GONE),
+    "6 conversation user seq": Kind(KEPT, GONE),
     "Z conversation seq": Kind(KEPT, BLANK),
     "P conversation root seq": Kind(KEPT, GONE),
     "N conversation user -root": Kind(LEFT, GONE),
@@ -100,8 +103,7 @@ OF_SHARDS = {
 }
 
 # These are all Kind(OWN, BLANK). The entries of Raft's log lose their words when it is cut.
-OF_RAFT = {"h", "l index", "s"}
-UNCHECKED = {"i", "x"}  # Raft's, but in a shard's column family, where no check looks for them.
+OF_RAFT = {"h", "l index", "s", "i", "x"}
 OF_NODES = {"f", "a", "n", "c", "r", "b", "w", "m", "p", "d", "e", "t"}
 
 # The fields of record.capnp that a move keeps, perhaps by other means, and those that it leaves.
@@ -111,20 +113,22 @@ FIELDS = {
         "rights",
         "role passwordHash devices created visibility lastSeen sessions keys closed write add "
         "mention noReceipts registered reachedOn reached tokenKey hasPush keysVersion listLog "
-        "renewedToken earlierTokens"),
+        "renewedToken earlierTokens listIndex"),
     "Conversation": (
         "kind title open created access quiet dissolved announcement keep orphaned inviters slow "
         "newcomers managed sharedFrom key data tags directory sealable pins membersMentionAll "
         "disappearing disappearingBy tenant type picture active",
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
-        "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom"),
+        "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom "
+        "recent"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",
         "delivered trulyDelivered since returnedOn returns discreet headstart commitsIn commits "
-        "hides rests hasNote threadsRead"),
+        "hides rests hasNote threadsRead own"),
     "Mailbox": (
         "kind title joined left readSeq readOrdinal earlier tags picture",
-        "version since settings guest imported sealed rest stamp"),
+        "version since settings guest imported sealed rest stamp restOfFormat12 large "
+        "addedByPerson tenant"),
 }

@@ -13,7 +13,7 @@ import unittest
 from additions_backend import in_seconds
 from app_backend import ClusterApp, User, add_key
 from http_node import BIN, Node
-from row_kinds import FIELDS, OF_NODES, OF_RAFT, OF_SHARDS, UNCHECKED, Erasure, Move
+from row_kinds import FIELDS, OF_NODES, OF_RAFT, OF_SHARDS, Erasure, Move
 from tenant_tools import OF_ALL_TENANTS, Tenants
 from transfer_tools import Transfers
 from webhook_receiver import wait_for
@@ -47,7 +47,7 @@ def check_store(node: Node) -> set[str]:
 
 class Statements(unittest.TestCase):
     def test_each_kind_of_the_grammar_has_a_statement(self) -> None:
-        self.assertCountEqual(kinds_in_grammar(), [*OF_SHARDS, *OF_RAFT, *UNCHECKED, *OF_NODES])
+        self.assertCountEqual(kinds_in_grammar(), [*OF_SHARDS, *OF_RAFT, *OF_NODES])
 
     def test_each_field_of_accounts_and_conversations_is_moved_or_left(self) -> None:
         for name, (kept, left) in FIELDS.items():

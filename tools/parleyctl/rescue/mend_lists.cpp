@@ -166,7 +166,7 @@ void drop_if_unknown(const mending& x, const key& at, record::mailbox& box) {
   auto head = x.rows.head_of(id).seq;
   if (!room || room->created == 0)
     x.found.add(finding::lost_conversation, in_hex(id));
-  else if (std::max(box.read_seq, box.rest.seq) > head)
+  else if (std::max(box.read_seq, box.rest ? box.rest->seq : 0) > head)
     x.found.add(finding::lost_messages, in_hex(id));
   if (room && room->import_until == 0 && x.rows.has(keys::member(id, user)))
     return;

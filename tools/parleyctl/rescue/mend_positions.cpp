@@ -2,6 +2,9 @@
 #include "schema/tenants.hpp"
 #include "tools/parleyctl/rescue/mending.hpp"
 
+#include <memory>
+#include <utility>
+
 namespace parley::ctl::rescue {
 
 // A conversation gives the numbers of its lost messages out again. A row of another shard that has
@@ -19,7 +22,13 @@ void rewind_reader(const mending& x, const key& at, const frame& value) {
   box.settings.hidden_below = std::min(box.settings.hidden_below, head.ordinal + 1);
   if (box.settings.unread_from > head.seq)
     box.settings.unread_from = 0;
-  box.rest = {};
+  if (box.rest) { // Devices without a cursor start at its seqs.
+    auto rest = *box.rest;
+    rest.seq = std::min(rest.seq, head.seq);
+    for (auto& start : rest.starts)
+      start.seq = std::min(start.seq, head.seq);
+    box.rest = std::make_shared<const record::rest>(std::move(rest));
+  }
   box.stamp = {};
   if (auto now = record::encode(box); now.bytes() != value.bytes())
     x.rows.set(at, now);
@@ -80,6 +89,10 @@ void mend_positions(const mending& x) {
   auto is_gone = [&x](user_id user, conversation_id id, seq_t seq) {
     return seq > x.rows.head_of(id).seq || !x.rows.has(keys::mailbox(user, id));
   };
+  x.rows.each<record::account>('a', [&](const key& at, record::account& account) {
+    if (std::exchange(account.list_index.incarnation, 0) != 0) // The inbox builds it again.
+      x.rows.put(at, account);
+  });
   x.rows.each_value('b', [&](auto& at, auto& value) { rewind_reader(x, at, value); });
   x.rows.each<record::cursor>('v', [&](auto& at, auto& cursor) { rewind_device(x, at, cursor); });
   x.rows.each<record::alerted>('J', [&](const key& at, const record::alerted& alert) {

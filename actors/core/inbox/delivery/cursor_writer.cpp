@@ -36,7 +36,7 @@ void cursor_writer::write() {
       put(change, x);
   for (auto& [id, known] : state_.list)
     if (std::exchange(known.box_dirty, false) && state_.is_open()) // Else it may be erased.
-      change.put(keys::mailbox(state_.id, id), record::encode(known.box));
+      state_.put_mailbox(change, id, false);
   if (!state_.devices.empty() && is_last_seen_stale(state_))
     sessions_.note(change);
   if (state_.devices.empty())
@@ -47,27 +47,23 @@ void cursor_writer::write() {
 
 void cursor_writer::put(effect& what, online_device& from) const {
   for (auto& [id, p] : from.conversations)
-    if (p.acked != p.written) {
-      p.written = p.acked;
-      end_holding(what, from.id, id);
-      what.put(
-        keys::cursor(state_.id, from.id, id),
-        record::encode(record::cursor{p.acked, p.acked - std::min(p.acked, p.heard), p.began}));
-    }
+    put(what, from.id, id, p);
 }
 
-void cursor_writer::end_holding(effect& what, device_id by, conversation_id id) const {
-  if (auto& box = state_.list.at(id).box; std::erase(box.rest.holders, by) != 0 && state_.is_open())
-    what.put(keys::mailbox(state_.id, id), record::encode(box));
+void cursor_writer::put(effect& what, device_id by, conversation_id id, device_progress& p) const {
+  if (std::exchange(p.written, p.acked) != p.acked)
+    what.put(
+      keys::cursor(state_.id, by, id),
+      record::encode(record::cursor{p.acked, p.acked - std::min(p.acked, p.heard), p.began}));
 }
 
 void cursor_writer::note_own(conversation_id id, list_entry& x, seq_t seq, ordinal_t ordinal) {
   x.wrote = x.wrote || seq != 0;
   auto settles = x.box.guest && seq >= x.box.joined;
   if (settles) {
-    state_.places.discount(id, x.box);
+    state_.places.discount(x.box);
     x.box.guest = false;
-    state_.places.count(id, x.box);
+    state_.places.count(x.box);
   }
   if (seq > x.box.read_seq) {
     x.box.read_seq = seq;

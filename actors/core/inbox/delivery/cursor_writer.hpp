@@ -23,9 +23,7 @@ public:
 
   /// What a device acknowledged.
   void put(effect& what, online_device& from) const;
-
-  /// The device's cursor is no longer that of the conversation's rest.
-  void end_holding(effect& what, device_id by, conversation_id id) const;
+  void put(effect& what, device_id by, conversation_id id, device_progress& p) const;
 
   /// Users have read what they write. The room tells that again after a crash, so the row can wait
   /// for the next write.

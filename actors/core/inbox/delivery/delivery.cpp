@@ -13,8 +13,8 @@ namespace parley::core {
 namespace {
 
 /// Whether nothing is skipped behind `seq`, as nearly always. Then no stay has to be looked up.
-bool goes_straight_on(const list_entry& x, seq_t seq) {
-  return x.box.left == 0 && seq >= x.box.joined && seq >= x.first;
+bool goes_straight_on(const list_entry& x, const device_progress& p, seq_t seq) {
+  return x.box.left == 0 && seq >= x.box.joined && seq >= x.first && seq >= p.skip_to;
 }
 
 } // namespace
@@ -32,18 +32,22 @@ void delivery::begin(online_device& x) {
   if (state_.list.known_heads() == 0)
     return;
   for (auto& [id, known] : state_.list)
-    if (known.head_known && !rests_for(x, id, known)) {
+    if (known.head_known) {
       note_held(x, id, known);
       fall_behind(x, id);
     }
   catch_up(x);
 }
 
-void delivery::go_on(conversation_id id) {
-  auto all = state_.list.heads_known();
-  for (auto& to : state_.devices) {
-    if (all && to.cursors_loaded && !to.seeded)
+void delivery::seed_new_devices() {
+  for (auto& to : state_.devices)
+    if (to.cursors_loaded && !to.seeded && state_.list.heads_known())
       seed(to);
+}
+
+void delivery::go_on(conversation_id id) {
+  seed_new_devices();
+  for (auto& to : state_.devices) {
     note_held(to, id, state_.list.at(id));
     go_on(to, id);
   }
@@ -61,15 +65,16 @@ void delivery::push_state(online_device& to, conversation_id id, const list_entr
 
 // -- pushing --------------------------------------------------------------------------------
 
-void delivery::on(const new_messages& x) {
-  auto at = state_.list.find(x.what->conversation);
-  if (at == state_.list.end() || at->second.box.left != 0)
+void delivery::take(const new_messages& x, list_entry& known) {
+  if (known.box.left != 0)
     return;
-  auto& [id, known] = *at;
+  auto id = x.what->conversation;
   for (auto& message : x.what->messages) {
-    if (message.sender == state_.id && message.counter != 0 && message.marks_read)
-      cursors_.note_own(id, known, message.seq,
-                        message.ordinal); // Also if the head was asked for meanwhile.
+    auto is_own = message.sender == state_.id && message.counter != 0;
+    if (is_own && message.marks_read) // Also if the head was asked for meanwhile.
+      cursors_.note_own(id, known, message.seq, message.ordinal);
+    else if (is_own) // Only the room has the position up to which a late write has read.
+      known.outdated = true;
     known.own_upto += message.seq == known.own_upto + 1;
     if (message.seq <= known.head)
       continue;
@@ -95,7 +100,7 @@ void delivery::on(const new_messages& x) {
 void delivery::offer(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
                      const stored_message& message, size_t in_a_row) {
   auto is_next =
-    goes_straight_on(x, p.sent) ? message.seq == p.sent + 1 : message.seq == next_of(x, p);
+    goes_straight_on(x, p, p.sent) ? message.seq == p.sent + 1 : message.seq == next_of(x, p);
   if (!is_next || message.seq > x.visible_head())
     return;
   if (message.device == to.id && message.counter != 0) {
@@ -152,7 +157,7 @@ void delivery::announce(online_device& to, conversation_id id, const list_entry&
   // nothing, the device is told where it goes on; again and again until it acknowledged
   // something, for it begins with whatever comes first, and if a link between nodes broke,
   // that may be a later push.
-  if (goes_straight_on(x, p.acked) && std::min(p.announced, known) >= x.box.joined)
+  if (goes_straight_on(x, p, p.acked) && std::min(p.announced, known) >= x.box.joined)
     return;
   auto stay = stay_ahead(x, p);
   if (!stay
@@ -174,6 +179,9 @@ void delivery::catch_up(online_device& to) {
     auto from = next_of(known, p).value_or(UINT64_MAX);
     if (from > known.visible_head())
       continue;
+    if (auto most = to.who->max_backlog;
+        most != 0 && p.acked == p.sent && known.last_visible() >= from + most)
+      from = p.skip_to = known.last_visible();
     auto stay = *stay_at_or_after(known.box, from);
     auto end = stay.last == 0 ? known.visible_head() : std::min(stay.last, known.visible_head());
     to.reading = id;
@@ -327,9 +335,11 @@ void delivery::go_back(online_device& to, const std::vector<conversation_id>& lo
 
 /// A device that was never seen starts at the heads and pulls what is older.
 void delivery::seed(online_device& x) {
+  auto stored = state_.known_device(x.id);
+  if (stored == nullptr || std::exchange(x.is_seeding, true))
+    return;
   effect change;
   for (auto& [id, known] : state_.list) {
-    cursors_.end_holding(change, x.id, id);
     if (x.conversations.contains(id))
       continue;
     auto seq = known.visible_head();
@@ -338,9 +348,8 @@ void delivery::seed(online_device& x) {
     told.heard = told.began = seq;
     change.put(keys::cursor(state_.id, x.id, id), record::encode(record::cursor{seq, 0, seq}));
   }
-  for (auto& known : state_.account->devices)
-    if (known.id == x.id)
-      known.seeded = true;
+  stored->seeded = true;
+  x.seeded_at = stored->seeded_at = stored->checked_upto = state_.account->list_index.last_rest;
   change.put(keys::account(state_.id), record::encode(*state_.account));
   io_.commit(std::move(change), [this, session = x.who->session] {
     auto seeded = state_.device_of(session);

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/core/inbox/delivery/conversation_heads.hpp"
 #include "actors/core/inbox/delivery/cursor_writer.hpp"
 #include "actors/core/inbox/delivery/delivery_rule.hpp"
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/list/conversation_heads.hpp"
 #include "actors/core/inbox/people/presence.hpp"
 
 #include <vector>
@@ -22,11 +22,14 @@ public:
   delivery(inbox_state& state, inbox_io& io, presence& people, conversation_heads& heads,
            cursor_writer& cursors, receipt_queue& receipts);
 
-  void on(const new_messages& x);
+  void take(const new_messages& x, list_entry& known);
   void decide(const waiting_request& x, const wire::ack& body);
 
   /// The cursors of a device that has come are known: it is pushed what it lacks.
   void begin(online_device& x);
+
+  /// Gives new devices their cursors, once all heads are known.
+  void seed_new_devices();
 
   /// The head of a conversation became known.
   void go_on(conversation_id id);

@@ -15,16 +15,36 @@ device_progress progress_at(const record::cursor& at, const list_entry& x) {
   return result;
 }
 
-bool rests_for(const online_device& to, conversation_id id, const list_entry& x) {
-  return to.is_ready() && x.rests() && x.is_held_by(to.id) && !to.conversations.contains(id);
+seq_t start_of(const record::mailbox& box, device_id device, uint64_t seeded_at) {
+  if (!box.rest)
+    return 0;
+  if (box.rest->number <= seeded_at)
+    return box.rest->seq;
+  auto at = std::ranges::find(box.rest->starts, device, &record::rest::start::device);
+  return at == box.rest->starts.end() ? 0 : at->seq;
+}
+
+void apply_resume(online_device& to, conversation_id id, const list_entry& x) {
+  for (auto held = std::ranges::lower_bound(to.resume, id, {}, &wire::cursor::conversation);
+       held != to.resume.end() && held->conversation == id; ++held) {
+    auto& p = progress_of(to, id, x);
+    p.placed = true;
+    p.heard = std::max(p.heard, held->seq);
+    if (held->seq > p.acked)
+      p.sent = p.acked = held->seq; // Clamped when the head is known.
+  }
+}
+
+bool lacks_messages(const list_entry& x, const device_progress& p) {
+  return p.acked != p.sent || next_of(x, p).value_or(UINT64_MAX) <= x.visible_head();
 }
 
 device_progress& progress_of(online_device& to, conversation_id id, const list_entry& x) {
   auto start = std::max(visible_begin(x.box) - 1, x.box.imported);
   auto [at, added] = to.conversations.try_emplace(id, device_progress{start, start, start});
   auto& p = at->second;
-  if (added && to.seeded && x.is_held_by(to.id))
-    p = progress_at({x.box.rest.seq, 0, x.box.rest.seq}, x);
+  if (auto seq = added && to.seeded ? start_of(x.box, to.id, to.seeded_at) : 0; seq != 0)
+    p = progress_at({seq, 0, seq}, x);
   if (p.acked < start) // What an older stay showed is forgotten.
     p.sent = p.acked = start;
   if (x.head_known && p.acked > x.visible_head()) { // Claimed on resume, never sent.
@@ -35,7 +55,7 @@ device_progress& progress_of(online_device& to, conversation_id id, const list_e
 }
 
 std::optional<seq_t> next_of(const list_entry& x, const device_progress& p) {
-  auto from = std::max(p.sent + 1, x.first);
+  auto from = std::max({p.sent + 1, x.first, p.skip_to});
   auto stay = stay_at_or_after(x.box, from);
   if (!stay)
     return std::nullopt;
@@ -47,7 +67,7 @@ std::optional<seq_t> next_of(const list_entry& x, const device_progress& p) {
 }
 
 std::optional<record::stay> stay_ahead(const list_entry& x, const device_progress& p) {
-  auto next = std::max(p.acked + 1, x.first);
+  auto next = std::max({p.acked + 1, x.first, p.skip_to});
   auto stay = stay_at_or_after(x.box, next);
   if (stay && next > p.acked + 1)
     stay->first = std::max(stay->first, next);
@@ -83,6 +103,10 @@ wire::conversation describe_to(online_device& to, conversation_id id, const list
     result.next = std::max(stay->first, p.acked + 1);
     auto next = visible_from(x.box, p.acked + 1);
     result.trimmed = next && *next < x.first;
+    result.skipped = p.skip_to > p.acked + 1;
+    if (result.skipped) // History still has what was skipped.
+      result.first_seq =
+        std::max(stay_at_or_after(x.box, result.next).value_or(*stay).first, x.first);
   }
   return result;
 }
@@ -90,7 +114,7 @@ wire::conversation describe_to(online_device& to, conversation_id id, const list
 void learn_first(list_entry& of, const std::vector<row>& conversation) {
   for (auto& row : conversation)
     if (auto now = record::decode<record::conversation>(row.value.bytes()))
-      of.first = std::max(of.first, now->first);
+      of.learn_changes(0, now->first);
 }
 
 } // namespace parley::core

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/core/inbox/delivery/conversation_list.hpp"
 #include "actors/core/inbox/delivery/online_device.hpp"
+#include "actors/core/inbox/list/conversation_list.hpp"
 
 #include <optional>
 
@@ -16,8 +16,14 @@ namespace parley::core {
 /// Returns the progress of a device whose stored cursor is `at`.
 device_progress progress_at(const record::cursor& at, const list_entry& x);
 
-/// Returns true if the rest shows that the device lacks nothing, so that it needs no progress.
-bool rests_for(const online_device& to, conversation_id id, const list_entry& x);
+/// Returns where a device starts that was new while the conversation rested, or 0.
+seq_t start_of(const record::mailbox& box, device_id device, uint64_t seeded_at);
+
+/// Takes what the device's login has said that it holds of this conversation.
+void apply_resume(online_device& to, conversation_id id, const list_entry& x);
+
+/// Returns true unless the device has acknowledged all that it can be pushed.
+bool lacks_messages(const list_entry& x, const device_progress& p);
 
 /// How far the device is, as far as it can be there.
 device_progress& progress_of(online_device& to, conversation_id id, const list_entry& x);

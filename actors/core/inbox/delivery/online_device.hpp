@@ -22,6 +22,7 @@ struct device_progress {
   seq_t heard = 0;                          ///< Most that the device itself said it holds.
   seq_t began = 0;                          ///< Where it was when it was new.
   seq_t pushed = 0;                         ///< Most that was pushed, also before a resend.
+  seq_t skip_to = 0;                        ///< A long backlog before this seq is not pushed.
 };
 
 /// A device that is online.
@@ -31,11 +32,13 @@ struct online_device {
   std::chrono::microseconds resend_at = never;
   unsigned tries = 0;
   bool seeded = true;
+  bool is_seeding = false;
   bool cursors_loaded = false;
-  bool taken_back = false; ///< Another life of this inbox logged it in.
-  bool away = false;       ///< Nobody is at it, it says.
-  bool cut_off = false;    ///< Its node cannot be reached.
-  bool outrun = false;     ///< The conversation of the last page grew while that was read.
+  bool backlog_read = false; ///< It lacks no message of a resting conversation.
+  bool taken_back = false;   ///< Another life of this inbox logged it in.
+  bool away = false;         ///< Nobody is at it, it says.
+  bool cut_off = false;      ///< Its node cannot be reached.
+  bool outrun = false;       ///< The conversation of the last page grew while that was read.
   conversation_id reading;
   device_window window;
   fifo<conversation_id> behind;
@@ -44,8 +47,9 @@ struct online_device {
   std::vector<user_id> watched; ///< Users of whom it wants to be told.
   time_us away_since = 0;       ///< When it was used before this login.
   uint64_t login_request = 0;
-  std::string token; ///< For the answer to a login by password.
-  std::vector<wire::cursor> resume;
+  std::string token;                ///< For the answer to a login by password.
+  uint64_t seeded_at = 0;           ///< As in record::device.
+  std::vector<wire::cursor> resume; ///< Sorted. It is kept until its conversations are active.
 
   /// Whether it is known how far it is.
   bool is_ready() const noexcept {

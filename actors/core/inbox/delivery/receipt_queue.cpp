@@ -14,6 +14,7 @@ receipt_queue::receipt_queue(inbox_state& state, presence& people)
 }
 
 void receipt_queue::add(conversation_id id, list_entry& x) {
+  x.rest_ticket = 0;
   if (x.box.left != 0 || std::exchange(x.receipt_due, true))
     return;
   auto direct = x.box.kind == wire::conversation_kind::direct;
@@ -26,6 +27,7 @@ void receipt_queue::add(conversation_id id, list_entry& x) {
 }
 
 void receipt_queue::add_all(bool only_rooms) {
+  state_.list.receipts_changed = true;
   for (auto& [id, x] : state_.list)
     if (!only_rooms || x.box.kind != wire::conversation_kind::direct)
       add(id, x);
@@ -57,9 +59,10 @@ void receipt_queue::send(queue& which) {
   for (auto left = limits::conversations_at_once; left != 0 && !which.ids.empty(); --left) {
     auto id = which.ids.front();
     which.ids.pop_front();
-    auto& x = state_.list.at(id);
-    x.receipt_due = false;
-    state_.out->rooms.push_back({id, make(x)});
+    if (auto at = state_.list.find(id); at != state_.list.end()) { // Else its rest had the receipt.
+      at->second.receipt_due = false;
+      state_.out->rooms.push_back({id, make(at->second)});
+    }
   }
   which.sent_at = state_.now.steady;
   which.at = which.ids.empty() ? never : state_.now.steady + limits::conversations_pause;

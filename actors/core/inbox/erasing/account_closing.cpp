@@ -4,6 +4,7 @@
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
+#include "actors/core/inbox/list/index_writer.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
@@ -213,18 +214,14 @@ void account_closing::finish(const closing_due& x) {
 }
 
 void account_closing::erase_notes(const closing_due& x) {
-  auto erase_page = [this](const std::vector<row>& page) {
-    effect change;
-    for (auto& row : page)
-      change.erase(row.key);
-    io_.commit(std::move(change), [] {});
-  };
-  io_.read_pages(keys::unlisted(state_.id), erase_page, [this, x] {
+  auto read_the_rest = [this, x] {
     io_.load({{keys::online_sessions(state_.id)},
               {keys::invitations(state_.id)},
               {keys::with_prefix(keys::reports_made(state_.id))}},
              [this, x](const rows& found) { erase_the_rest(x, found); });
-  });
+  };
+  io_.erase_range(keys::unlisted(state_.id),
+                  [this, read_the_rest] { erase_list_index(state_, io_, read_the_rest); });
 }
 
 /// Of the user only the name's hash is left, so that nobody else takes it.
@@ -249,6 +246,7 @@ void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
   account.name.clear();
   account.reached.clear();
   account.list_log = {};
+  account.list_index = {};
   account.created = account.last_seen = 0;
   change.put(keys::account(state_.id), record::encode(account));
   io_.commit(std::move(change), [this, x, tell_last] {

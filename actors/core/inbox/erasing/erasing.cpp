@@ -1,6 +1,7 @@
 #include "actors/core/inbox/erasing/erasing.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/inbox/list/list_store.hpp"
 #include "schema/avatar.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/requests.hpp"
@@ -93,28 +94,22 @@ void note_unlisted(inbox_state& state, conversation_id id, effect& change) {
   ++state.notes_added;
 }
 
-/// The notes are read when all earlier writes are durable, so nothing that drops out is missed.
+/// The notes are read after the list, so nothing that drops out of it is missed.
 void order_wipes(inbox_state& state, inbox_io& io, const record::wipe& what,
                  std::function<void(size_t)> then) {
-  auto listed = state.list.ids();
-  std::ranges::sort(listed);
-  post(state, io, wipes_in(listed, what));
-  auto count = std::make_shared<size_t>(listed.size());
-  auto order_page = [&state, &io, what, count,
-                     listed = std::move(listed)](const std::vector<row>& page) {
-    std::vector<conversation_id> more;
-    for (auto& row : page)
-      if (auto id = keys::conversation_at_end(row.key.bytes());
-          !std::binary_search(listed.begin(), listed.end(), id))
-        more.push_back(id);
-    *count += more.size();
-    post(state, io, wipes_in(more, what));
+  auto ordered = std::make_shared<std::set<conversation_id>>();
+  auto order_page = [&state, &io, what, ordered](const std::vector<row>& page) {
+    auto ids = conversations_in(page);
+    std::erase_if(ids, [&ordered](conversation_id id) { return !ordered->insert(id).second; });
+    post(state, io, wipes_in(ids, what));
   };
-  auto finish = [&io, count, then = std::move(then)] {
-    io.commit({}, [count, then] { then(*count); });
+  auto finish = [&io, ordered, then = std::move(then)] {
+    io.commit({}, [ordered, then] { then(ordered->size()); });
   };
   io.commit({}, [&state, &io, order_page, finish] {
-    io.read_pages(keys::unlisted(state.id), order_page, finish);
+    io.read_pages(keys::mailboxes(state.id), order_page, [&state, &io, order_page, finish] {
+      io.read_pages(keys::unlisted(state.id), order_page, finish);
+    });
   });
 }
 

@@ -45,7 +45,7 @@ void held_copies::erase_title(const wipe_order& x) {
   auto at = state_.list.find(id);
   if (state_.is_open() && at != state_.list.end() && at->second.box.left != 0) {
     at->second.box.title = deleted_name;
-    change.put(keys::mailbox(state_.id, id), record::encode(at->second.box));
+    state_.put_mailbox(change, id);
   }
   io_.commit(std::move(change),
              [this, id, done = x.confirms] { state_.out->tell_relay(shard_of(id), done); });

@@ -37,7 +37,8 @@ record::device* known_devices::add(const wire::login& what, bool quiet, std::str
   auto& known = state_.account->devices;
   if (!make_place(is_temporary(id)))
     return nullptr;
-  auto& added = known.emplace_back(record::device{id, hash_token(token), now, state_.list.empty()});
+  auto& added =
+    known.emplace_back(record::device{id, hash_token(token), now, state_.places.total() == 0});
   added.created = now;
   if (is_temporary(id))
     added.tenure = record::tenure::temporary;

@@ -39,7 +39,7 @@ void daily_limits::tell(const check_user& x, user_checked answer, bool allowed, 
 bool daily_limits::is_new(user_id other) {
   auto known = people_.find(other);
   return other != state_.id && (known == nullptr || !known->contact)
-         && state_.list.find(direct_conversation(state_.id, other)) == state_.list.end();
+         && !state_.list.contains(direct_conversation(state_.id, other));
 }
 
 bool daily_limits::count_strangers(const std::vector<user_id>& reaches, effect& change) {

@@ -69,7 +69,7 @@ void profile::decide(const waiting_request& x, const wire::get_avatar& body) {
 /// Who tries many names gets one answer for all strangers, whether there is such a user or not.
 bool profile::is_shown(const waiting_request& x) {
   auto known = people_.find(x.from->user);
-  auto chats = state_.list.find(direct_conversation(state_.id, x.from->user)) != state_.list.end();
+  auto chats = state_.list.contains(direct_conversation(state_.id, x.from->user));
   auto stranger = x.from->user != state_.id && !chats && (known == nullptr || !known->contact);
   if (x.what.probing && stranger) {
     refuse_probing(x, io_);

@@ -155,7 +155,7 @@ void public_keys::decide(const waiting_request& x, const wire::ask_keys& body) {
 bool public_keys::is_stranger(user_id user) const {
   auto known = people_.find(user);
   return user != state_.id && (known == nullptr || !known->contact)
-         && state_.list.find(direct_conversation(state_.id, user)) == state_.list.end();
+         && !state_.list.contains(direct_conversation(state_.id, user));
 }
 
 /// `found` has the account and the keys of each user in turn.

@@ -76,8 +76,10 @@ void alert_reviews::finish(conversation_id id, cause why, const rows& found) {
   for (auto& [seq, message] :
        seen.messages) // Without a device online, nothing else tells of these.
     if (message.sender == state_.id && message.counter != 0 && !message.apart
-        && listed.box.left == 0)
+        && !message.keeps_unread && listed.box.left == 0)
       cursors_.note_own(id, listed, seq, message.ordinal);
+  if (seen.member && seen.member->own && listed.box.left == 0)
+    cursors_.note_own(id, listed, seen.member->own->seen, seen.member->own->seen_ordinal);
   auto& x = book_.at(id);
   auto crowded =
     why.notes.crowded.value_or(x.uncounted ? seen.members > limits::notified_members : x.crowded);

@@ -31,6 +31,16 @@ public:
   /// Tells an operator whether the last record of a conversation notifies, or why not.
   void explain(uint64_t ticket, conversation_id id);
 
+  bool has(conversation_id id) const {
+    return waiting_.contains(id) || running_.contains(id);
+  }
+
+  template <class F>
+  void for_each_waiting(F f) const {
+    for (auto& x : waiting_)
+      f(x.first);
+  }
+
   bool idle() const noexcept {
     return waiting_.empty() && running_.empty();
   }

@@ -1,6 +1,6 @@
 #include "actors/core/inbox/push/alert_rules.hpp"
 
-#include "actors/core/inbox/delivery/mentions.hpp"
+#include "actors/core/inbox/list/mentions.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -29,6 +29,7 @@ enum excerpt_part : uint8_t {
   of_names,
   of_everybody,
   of_gone,
+  of_uncounted,
   of_threads,
   of_members
 };
@@ -72,6 +73,7 @@ std::vector<query> conversation_excerpt::queries(conversation_id id, user_id use
                             {keys::hidden(id, user, unread, upto), limits::mentions_counted}};
   add_mention_queries(id, user, box.read_seq + 1, UINT64_MAX - 1, limits::mentions_counted, result);
   result.push_back(gone_behind(id, box.read_seq));
+  result.push_back(uncounted_behind(id, user, box.read_seq));
   result.push_back({keys::followed(id, user, UINT64_MAX), limits::page_rows});
   if (now.uncounted && box.kind != wire::conversation_kind::direct)
     result.push_back({keys::members(id), limits::members_counted_for_push});
@@ -80,7 +82,8 @@ std::vector<query> conversation_excerpt::queries(conversation_id id, user_id use
 
 conversation_excerpt::conversation_excerpt(const rows& found)
     : by_name(mentions_in_rows(found.results[of_names])),
-      of_all(mentions_in_rows(found.results[of_everybody])), gone(found.results[of_gone]) {
+      of_all(mentions_in_rows(found.results[of_everybody])),
+      excluded{found.results[of_gone], found.results[of_uncounted]} {
   for (auto& x : found.results[of_head])
     head = message_in_row(x).value_or(head);
   for (auto& x : found.results[of_room])
@@ -122,7 +125,7 @@ alert_rules::alert_rules(const inbox_state& state, presence& people, const recor
     mentions_.insert(seen.of_all.begin(), seen.of_all.end());
   std::erase_if(mentions_, [&](auto& x) {
     auto by = x.second.by;
-    return x.first <= box.read_seq || by == state.id
+    return x.first <= box.read_seq || by == state.id || seen.excluded.is_uncounted(x.first)
            || (by && !people.is_among(by, state.privacy().mention));
   });
 }
@@ -132,7 +135,7 @@ bool alert_rules::counts_only_mentions() const {
 }
 
 uint64_t alert_rules::unread() const {
-  auto settled = box_.read_ordinal + count_gone(seen_.gone, box_.read_seq, seen_.head.seq);
+  auto settled = box_.read_ordinal + seen_.excluded.count(box_.read_seq, seen_.head.seq);
   return box_.left == 0 ? seen_.head.ordinal - std::min(seen_.head.ordinal, settled) : 0;
 }
 

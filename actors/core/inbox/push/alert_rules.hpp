@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/people/presence.hpp"
+#include "actors/core/timeline/gone_messages.hpp"
 
 #include <map>
 #include <optional>
@@ -42,8 +43,8 @@ public:
     followed; ///< The roots of the newest followed threads, and how far each is read.
   std::map<seq_t, record::mention> by_name; ///< The unread mentions of the user ...
   std::map<seq_t, record::mention> of_all;  ///< ... and of all members.
-  std::vector<row> gone;                    ///< See core/timeline/gone_messages.hpp.
-  size_t members = 0;                       ///< Counted only for a first token.
+  excluded_messages excluded;
+  size_t members = 0; ///< Counted only for a first token.
 };
 
 /// A rule by which a message does not notify. Backends see its name: DO NOT CHANGE one.

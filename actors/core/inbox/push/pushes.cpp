@@ -1,5 +1,6 @@
 #include "actors/core/inbox/push/pushes.hpp"
 
+#include "actors/core/inbox/list/list_needs.hpp"
 #include "actors/core/inbox/push/alert_reviews.hpp"
 #include "actors/core/inbox/push/alert_sender.hpp"
 #include "actors/core/inbox/push/push_step.hpp"
@@ -24,8 +25,8 @@ struct pushes::parts {
 };
 
 pushes::pushes(inbox_state& state, inbox_io& io, presence& people, known_devices& devices,
-               cursor_writer& cursors)
-    : state_(state), io_(io), people_(people), devices_(devices), cursors_(cursors) {
+               cursor_writer& cursors, list_store& store)
+    : state_(state), io_(io), people_(people), devices_(devices), cursors_(cursors), store_(store) {
   // nop
 }
 
@@ -144,6 +145,11 @@ void pushes::release_tokens() {
 
 /// While the disk refuses writes, a notification that was sent would be sent again and again.
 void pushes::start_what_is_due() {
+  if (!has_entries()) {
+    is_idle_ = false;
+    look_at_ = never;
+    return;
+  }
   auto& [book, tokens, reviews, sender] = *parts_;
   if (!state_.writes_fail) {
     tokens.follow_devices();
@@ -161,15 +167,38 @@ void pushes::start_what_is_due() {
     look_at_ = state_.now.steady + limits::push_retry_after;
 }
 
-std::vector<conversation_id> pushes::in_badge() const {
-  return parts_ ? parts_->book.ids() : std::vector<conversation_id>{};
+/// Activates the conversations that are needed, and returns false until they are active.
+bool pushes::has_entries() {
+  if (is_activating_ || !state_.list.indexed)
+    return !is_activating_;
+  list_needs missing{state_, true};
+  auto add = [&missing](conversation_id id) { missing.add_entry(id); };
+  std::ranges::for_each(parts_->book.pending(), add);
+  parts_->reviews.for_each_waiting(add);
+  is_activating_ = !missing.empty();
+  if (is_activating_)
+    store_.activate(std::move(missing.entries), [this] { is_activating_ = false; });
+  return !is_activating_;
 }
 
+bool pushes::needs(conversation_id id) const {
+  return parts_ && (parts_->book.pending().contains(id) || parts_->reviews.has(id));
+}
+
+bool pushes::has_token() const {
+  return parts_ && parts_->tokens.any();
+}
+
+/// A conversation rests only after its last review.
 uint32_t pushes::badge() const {
-  uint64_t sum = 0;
-  for (auto id : in_badge())
-    if (auto& x = state_.list.at(id); !x.box.is_muted(state_.now.trusted()) && !x.hidden())
-      sum += std::min<uint64_t>(parts_->book.find(id)->share, x.unread());
+  if (!parts_)
+    return 0;
+  uint64_t sum = parts_->book.badge();
+  for (auto& [id, x] : state_.list)
+    if (auto alert = parts_->book.find(id)) {
+      auto unread = x.box.is_muted(state_.now.trusted()) || x.hidden() ? 0 : x.unread();
+      sum -= std::min(sum, alert->share - std::min<uint64_t>(alert->share, unread));
+    }
   return static_cast<uint32_t>(std::min<uint64_t>(sum, INT32_MAX));
 }
 

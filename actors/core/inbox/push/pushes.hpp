@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/list/list_store.hpp"
 
 #include <functional>
 #include <memory>
@@ -23,7 +24,7 @@ class presence;
 class pushes {
 public:
   pushes(inbox_state& state, inbox_io& io, presence& people, known_devices& devices,
-         cursor_writer& cursors);
+         cursor_writer& cursors, list_store& store);
   pushes(const pushes&) = delete;
   pushes& operator=(const pushes&) = delete;
   ~pushes();
@@ -63,8 +64,11 @@ public:
   /// Returns the number on the app's icon, without what was read or muted since its last review.
   uint32_t badge() const;
 
-  /// Returns the conversations whose unread messages the badge may count.
-  std::vector<conversation_id> in_badge() const;
+  /// Returns true if a review or a notification is pending, so that the conversation must be
+  /// active.
+  bool needs(conversation_id id) const;
+
+  bool has_token() const;
 
   /// Returns whether a message in the user's list was pushed, as far as that is still known. The
   /// result lasts until the next step.
@@ -94,15 +98,18 @@ private:
   parts& made();
   void expect_review(conversation_id id);
   void start_what_is_due();
+  bool has_entries();
 
   std::unique_ptr<parts> parts_;
   std::chrono::microseconds look_at_ = never;
   bool is_idle_ = true;
+  bool is_activating_ = false;
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;
   known_devices& devices_;
   cursor_writer& cursors_;
+  list_store& store_;
 };
 
 } // namespace parley::core

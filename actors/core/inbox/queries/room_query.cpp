@@ -17,23 +17,19 @@ namespace {
 /// The reads that are under way own it.
 class room_query : public std::enable_shared_from_this<room_query> {
 public:
-  room_query(inbox_state& state, inbox_io& io, waiting_request x)
-      : io_(io), request_(std::move(x)), asked_(std::get<wire::query_rooms>(request_.what.body)),
+  room_query(inbox_state& state, inbox_io& io, list_store& store, waiting_request x)
+      : state_(state), io_(io), store_(store), request_(std::move(x)),
+        asked_(std::get<wire::query_rooms>(request_.what.body)),
         most_(asked_.limit == 0 ? limits::queried_rooms : rows_of_page(asked_.limit)),
-        after_(wide_cursor::from(asked_.page)->after), index_goes_on_(asked_.name.empty()) {
-    if (index_goes_on_)
-      return;
-    for (auto& at : places_behind(state.list, after_))
-      if (auto& box = state.list.at(at.id).box;
-          box.left == 0 && box.kind != wire::conversation_kind::direct && has_tags(box.tags))
-        candidates_.push_back(at);
+        after_(wide_cursor::from(asked_.page)->after) {
+    // nop
   }
 
   void go_on() {
     if (!is_full() && !candidates_.empty())
       read_rooms();
     else if (!is_full() && index_goes_on_ && reads_++ < limits::reads_per_filtered_page)
-      read_index();
+      asked_.name.empty() ? read_index() : read_list();
     else
       answer();
   }
@@ -61,6 +57,21 @@ private:
       self->go_on();
     };
     io_.load_elsewhere(std::move(queries), then, true);
+  }
+
+  /// The last row is a candidate in any case, so that the position moves past direct chats.
+  void read_list() {
+    auto what = query_behind(state_, *request_.from, after_);
+    what.current = true;
+    what.tags.assign(asked_.tags.begin(), asked_.tags.end());
+    select_rows(state_, store_, what, [self = shared_from_this()](const list_selection& found) {
+      for (auto& x : *found.rows)
+        if (x.entry.box.kind != wire::conversation_kind::direct
+            || (found.more && &x == &found.rows->back()))
+          self->candidates_.push_back(place_of(x));
+      self->index_goes_on_ = found.more;
+      self->go_on();
+    });
   }
 
   void read_index() {
@@ -102,7 +113,8 @@ private:
       candidates_.pop_front();
       auto room = one->empty() ? std::nullopt
                                : record::decode<record::conversation>(one->front().value.bytes());
-      if (!room || room->tenant != request_.from->tenant || room->dissolved || !has_tags(room->tags)
+      if (!room || room->kind == wire::conversation_kind::direct
+          || room->tenant != request_.from->tenant || room->dissolved || !has_tags(room->tags)
           || (!asked_.type.empty() && room->type != asked_.type))
         continue;
       auto& kept = rooms_.emplace_back(*std::move(room));
@@ -119,12 +131,14 @@ private:
     io_.answer_from_memory(request_, std::move(page_));
   }
 
+  inbox_state& state_;
   inbox_io& io_;
+  list_store& store_;
   waiting_request request_;
   const wire::query_rooms& asked_;
   size_t most_;
   activity_place after_; ///< The last room that was looked at.
-  bool index_goes_on_;
+  bool index_goes_on_ = true;
   unsigned reads_ = 0;
   std::deque<activity_place> candidates_;
   std::deque<record::conversation> rooms_; ///< The page points into them.
@@ -134,8 +148,8 @@ private:
 
 } // namespace
 
-void query_rooms(inbox_state& state, inbox_io& io, const waiting_request& x) {
-  std::make_shared<room_query>(state, io, x)->go_on();
+void query_rooms(inbox_state& state, inbox_io& io, list_store& store, const waiting_request& x) {
+  std::make_shared<room_query>(state, io, store, x)->go_on();
 }
 
 } // namespace parley::core

@@ -2,6 +2,7 @@
 
 #include "actors/core/timeline/term_rows.hpp"
 #include "schema/limits/additions.hpp"
+#include "schema/limits/requests.hpp"
 #include "schema/words/search_terms.hpp"
 
 #include <algorithm>
@@ -41,7 +42,7 @@ public:
     else if (terms_.empty()) // The files of older messages have no rows.
       out.push_back(query::of_row(keys::conversation(id)));
     else
-      out.push_back({term_rows::lists(id, first_term_list(conversation))});
+      add_term_lists(term_rows::lists(id, first_term_list(conversation)), out);
     for (auto term : terms_) {
       out.push_back({keys::postings(id, term, UINT64_MAX), 1});
       out.push_back({term_rows::bitmaps_upto(id, term, INT64_MAX), 1});
@@ -56,11 +57,19 @@ public:
       auto terms = term_rows::terms_in(list);
       return std::ranges::find_first_of(terms, terms_) != terms.end();
     };
-    return std::ranges::any_of(results.subspan(1), has_rows)
+    auto is_truncated =
+      !results[1].empty() && (results[0].empty() || results[0].back().key != results[1][0].key);
+    return is_truncated || std::ranges::any_of(results.subspan(2), has_rows)
            || std::ranges::any_of(results[0], has_term);
   }
 
 private:
+  /// The last row shows whether the byte limit has cut the others short.
+  static void add_term_lists(const key_range& all, std::vector<query>& out) {
+    out.push_back({.range = all, .max_bytes = limits::page_bytes / 4});
+    out.push_back({.range = all, .last = true});
+  }
+
   static seq_t first_term_list(std::span<const row> conversation) {
     for (auto& row : conversation)
       if (auto x = record::decode<record::conversation>(row.value.bytes()))
@@ -85,55 +94,86 @@ wide_cursor cursor_of_probes(const probe& what, const std::vector<activity_place
   return result;
 }
 
-} // namespace
+/// The reads that are under way own it.
+struct prober : std::enable_shared_from_this<prober> {
+  prober(inbox_state& state, inbox_io& io, list_store& store, waiting_request x, wide_cursor from)
+      : state(state), io(io), store(store), request(std::move(x)),
+        what(request.what.body, state.id), cursor(std::move(from)) {
+    // nop
+  }
 
-std::vector<activity_place> places_behind(const conversation_list& all,
-                                          const activity_place& after) {
-  std::vector<activity_place> result;
-  for (auto& [id, x] : all)
-    if (activity_place at{std::max<time_us>(x.active(), 1), id}; after < at)
-      result.push_back(at);
-  std::sort(result.begin(), result.end());
-  return result;
-}
+  void select() {
+    select_rows(state, store, query_behind(state, *request.from, cursor.after),
+                [self = shared_from_this()](auto& found) { self->read_rooms(found); });
+  }
 
-void probe_conversations(inbox_state& state, inbox_io& io, const waiting_request& x,
-                         std::string_view page) {
-  auto answer = [&io, x](const wide_cursor& next) {
-    io.answer_from_memory(x, wire::found_all{.next = next.bytes()});
-  };
-  auto cursor = *wide_cursor::from(page);
-  if (!cursor.open.empty())
-    return answer(cursor);
-  auto places = places_behind(state.list, cursor.after);
-  if (places.empty())
-    return answer({{0}});
-  auto is_paged = !wire::is_any<wire::read_all>(x.what.body);
-  auto more = is_paged && places.size() > limits::conversations_probed;
-  if (more)
-    places.resize(limits::conversations_probed);
-  probe what{x.what.body, state.id};
-  auto take = [&io, x, what, answer, places, more, is_paged](const rows& found) {
-    if (found.code != ec::none)
-      return io.refuse(x, ec::retry);
-    auto most = is_paged ? limits::conversations_asked : SIZE_MAX;
-    answer(cursor_of_probes(what, places, found, most, more));
-  };
-  auto ask = [&io, x, what, places, take](const rows& conversations) {
-    if (conversations.code != ec::none)
-      return io.refuse(x, ec::retry);
+  void read_rooms(const list_selection& found) {
+    more = found.more;
+    places.clear();
+    std::vector<query> queries;
+    for (auto& x : *found.rows) {
+      places.push_back(place_of(x));
+      queries.push_back(query::of_row(keys::conversation(x.id)));
+    }
+    if (places.empty()) {
+      cursor.after = {0};
+      return answer();
+    }
+    if (!what.has_terms())
+      return ask({0, ec::none, std::vector<std::vector<row>>(places.size())});
+    io.load_elsewhere(std::move(queries), // A stale row only widens the scan.
+                      [self = shared_from_this()](const rows& rooms) { self->ask(rooms); });
+  }
+
+  void ask(const rows& rooms) {
+    if (rooms.code != ec::none)
+      return io.refuse(request, ec::retry);
     std::vector<query> queries;
     for (size_t i = 0; i < places.size(); ++i)
-      what.add_queries(places[i].id, conversations.results[i], queries);
-    io.load_elsewhere(std::move(queries), take, true);
-  };
-  if (!what.has_terms())
-    return ask({0, ec::none, std::vector<std::vector<row>>(places.size())});
-  std::vector<query> conversations;
-  conversations.reserve(places.size());
-  for (auto& at : places)
-    conversations.push_back(query::of_row(keys::conversation(at.id)));
-  io.load_elsewhere(std::move(conversations), ask); // A stale row only widens the scan.
+      what.add_queries(places[i].id, rooms.results[i], queries);
+    io.load_elsewhere(
+      std::move(queries), [self = shared_from_this()](const rows& found) { self->take(found); },
+      true);
+  }
+
+  void take(const rows& found) {
+    if (found.code != ec::none)
+      return io.refuse(request, ec::retry);
+    auto is_paged = !wire::is_any<wire::read_all>(request.what.body);
+    auto next = cursor_of_probes(what, places, found,
+                                 is_paged ? limits::conversations_asked : SIZE_MAX, more);
+    cursor.after = next.after;
+    cursor.open.insert(cursor.open.end(), next.open.begin(), next.open.end());
+    more && !is_paged ? select() : answer();
+  }
+
+  void answer() const {
+    io.answer_from_memory(request, wire::found_all{.next = cursor.bytes()});
+  }
+
+  inbox_state& state;
+  inbox_io& io;
+  list_store& store;
+  waiting_request request;
+  probe what;
+  wide_cursor cursor;
+  std::vector<activity_place> places;
+  bool more = false;
+};
+
+} // namespace
+
+list_query query_behind(const inbox_state& state, const origin& who, const activity_place& after) {
+  return {.tenant = state.listed_tenant(who),
+          .after = list_position{after.id, after.active},
+          .limit = limits::conversations_probed,
+          .with_totals = false};
+}
+
+void probe_conversations(inbox_state& state, inbox_io& io, list_store& store,
+                         const waiting_request& x, std::string_view page) {
+  auto run = std::make_shared<prober>(state, io, store, x, *wide_cursor::from(page));
+  run->cursor.open.empty() ? run->select() : run->answer();
 }
 
 } // namespace parley::core

@@ -77,8 +77,7 @@ void tenant_member::pass_on(const waiting_request& x) {
 bool tenant_member::turns_away(const check_user& x) {
   if (!state_.account)
     return false;
-  auto is_own = x.host == state_.id && x.tenant != state_.tenant()
-                && state_.list.find(x.asker) != state_.list.end();
+  auto is_own = x.host == state_.id && x.tenant != state_.tenant() && state_.list.contains(x.asker);
   if (x.as_outsider ? state_.tenant().empty() : is_own || is_seen_in(*state_.account, x.tenant)) {
     if (x.as_outsider && state_.is_open()) {
       effect entry;

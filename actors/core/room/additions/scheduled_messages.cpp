@@ -243,10 +243,12 @@ scheduled_messages::due_send scheduled_messages::as_due_send(const record::sched
   auto [refusal, from] = make_caller({credential::type::stored}, account, room_.tenant);
   from.quiet = true;
   from.verdict = verdict::allowed;
+  seq_t unseen_from = room_.rules.format >= record::format_with_list_index ? 1 : 0;
   return {refusal == ec::revoked ? ec::locked : refusal,
           message.sender_name,
           {std::make_shared<const origin>(std::move(from)),
-           {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body)}, bytes}}};
+           {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body), unseen_from},
+            bytes}}};
 }
 
 void scheduled_messages::fire(const waiting_request& x, uint64_t id) {

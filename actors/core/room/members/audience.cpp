@@ -1,5 +1,7 @@
 #include "actors/core/room/members/audience.hpp"
 
+#include "schema/limits/delivery.hpp"
+
 #include <algorithm>
 
 namespace parley::core {
@@ -14,12 +16,26 @@ bool audience::remove(user_id user) {
   return std::erase(users_, user) != 0;
 }
 
+void audience::add_resting(user_id user) {
+  remove_resting(user);
+  resting_.push_back({user});
+}
+
+void audience::remove_resting(user_id user) {
+  std::erase_if(resting_, [user](auto& x) { return x.user == user; });
+}
+
+void audience::expire_resting(std::chrono::microseconds now) {
+  for (auto& x : resting_)
+    x.until = std::min(x.until, now + limits::subscribe_within);
+  std::erase_if(resting_, [now](auto& x) { return x.until < now; });
+}
+
 bool audience::has(user_id user) const {
   return std::binary_search(users_.begin(), users_.end(), user);
 }
 
-void audience::tell(conversation_id of, const std::variant<new_messages, show>& what,
-                    actions& out) const {
+void audience::tell(conversation_id of, const parley::tell::news& what, actions& out) const {
   if (out.tells.empty())
     out.tells.reserve(std::min(users_.size(), shard_count));
   for (auto at = users_.begin(); at != users_.end();) {
@@ -28,6 +44,9 @@ void audience::tell(conversation_id of, const std::variant<new_messages, show>& 
     out.tells.push_back({of, {at, end}, what});
     at = end;
   }
+  for (auto& x : resting_)
+    if (!has(x.user))
+      out.tells.push_back({of, {x.user}, what});
 }
 
 void audience::tell_some(conversation_id of, const show& what, std::vector<parley::tell>& out,
@@ -40,6 +59,9 @@ void audience::tell_some(conversation_id of, const show& what, std::vector<parle
       out.push_back({of, {}, what});
     out.back().to.push_back(user);
   }
+  for (auto& x : resting_)
+    if (!has(x.user) && is_told(x.user))
+      out.push_back({of, {x.user}, what});
 }
 
 } // namespace parley::core

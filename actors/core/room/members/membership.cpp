@@ -109,7 +109,11 @@ record::outbox move_members(room_state& room, room_log& log, const origin& from,
       member.outsider = !from.bound && !room.tenant.empty();
     room.members.put(user, member, log.rows());
     news.members.push_back(listed_as(room, user, room.conversation->title));
-    news.members.back().guest = user != from.user && outside != wire::member_list::asking;
+    news.members.back().guest =
+      user != from.user && !from.is_trusted() && outside != wire::member_list::asking;
+    if (!enters) // The inbox no longer asks what the user has read by writing.
+      news.members.back().headstart.read =
+        std::max(member.truly.read, member.own ? member.own->seen : 0);
   }
   if (enters)
     drop_outsiders(room, log, ids_of(who));

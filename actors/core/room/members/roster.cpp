@@ -1,5 +1,7 @@
 #include "actors/core/room/members/roster.hpp"
 
+#include "actors/core/timeline/recent_revisions.hpp"
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
@@ -83,10 +85,32 @@ void roster::note_for_all(effect& rows) {
     }
 }
 
-void roster::note_hidden(user_id user, effect& rows) {
-  auto member = cursors_of(user);
-  if (member == nullptr)
+void roster::note_droppable_change(effect& rows) {
+  if (!has_resting_)
     return;
+  for (auto& [user, member] : members_)
+    if (member.rests) {
+      put_note(user, member, rows);
+      member.rests = true;
+      write(user, rows);
+    }
+}
+
+void roster::note_hidden(user_id user, const std::vector<seq_t>& seqs,
+                         std::optional<uint64_t> revisions, effect& rows) {
+  auto at = members_.find(user);
+  if (at == members_.end())
+    return;
+  auto member = &at->second;
+  if (revisions) {
+    auto own = member->own ? *member->own : record::own_changes{};
+    auto before = *revisions + member->hides;
+    if (own.hidden.entries.empty() && member->hides != 0)
+      own.hidden.complete_after = before;
+    for (auto seq : seqs)
+      add_revision(own.hidden, seq, before + 1);
+    member->own = std::make_shared<const record::own_changes>(std::move(own));
+  }
   ++member->hides;
   if (member->rests)
     put_note(user, *member, rows);

@@ -4,6 +4,7 @@
 #include "schema/rows/effect.hpp"
 
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace parley::core {
@@ -62,7 +63,12 @@ public:
   }
 
   /// Counts that the member has hidden messages, which is a change for that member alone.
-  void note_hidden(user_id user, effect& rows);
+  /// `revisions` is the room's count, or nothing if the format cannot name the messages.
+  void note_hidden(user_id user, const std::vector<seq_t>& seqs, std::optional<uint64_t> revisions,
+                   effect& rows);
+
+  /// Leaves the notes in droppable rows. The rests go on, so the next change writes them again.
+  void note_droppable_change(effect& rows);
 
   void erase_notes(effect& rows);
 

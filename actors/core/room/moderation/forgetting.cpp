@@ -165,12 +165,15 @@ bool take_name_out(frame& record, user_id user) {
 void put_without_name(room_log& log, const row& x, user_id user) {
   auto messages = messages_of(x.value);
   auto changed = false;
-  for (auto& bytes : messages)
-    changed |= take_name_out(bytes, user);
+  for (size_t i = 0; i < messages.size(); ++i)
+    if (take_name_out(messages[i], user)) {
+      changed = true;
+      log.note_revision(keys::seq_at_end(x.key.bytes()) + i);
+    }
   if (!changed)
     return;
   log.rows().put(x.key, join_messages(messages));
-  log.note_revision();
+  log.note_row_change();
   log.flush_if_complete();
 }
 

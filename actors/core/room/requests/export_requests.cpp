@@ -158,8 +158,9 @@ wire::member_state export_requests::state_of(const record::member& x) const {
     result.stays.push_back({stay.first, stay.last});
   result.stays.push_back(has_stay(x) ? wire::stay{x.joined, x.left}
                                      : wire::stay{room_.head + 1, 0});
-  if (x.truly.read < visible_end(x, room_.head))
-    result.unread_from = x.truly.read + 1;
+  if (auto read = std::max(x.truly.read, x.own ? x.own->seen : 0);
+      read < visible_end(x, room_.head))
+    result.unread_from = read + 1;
   result.unlisted = room_.is_direct() && !has_stay(x);
   result.removed = x.removed;
   result.app_role = x.app_role;

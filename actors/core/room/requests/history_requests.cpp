@@ -2,6 +2,7 @@
 
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/room_access.hpp"
+#include "actors/core/room/timeline/folded_scan.hpp"
 #include "actors/core/room/timeline/threads.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/visibility.hpp"
@@ -23,7 +24,7 @@ history_requests::history_requests(room_state& room, room_log& log, lookups& rea
 void history_requests::decide(const waiting_request& x, const wire::read_history& body) {
   find_since(x,
              {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared,
-              body.thread, body.pinned},
+              body.thread, body.pinned, body.folded},
              body.since, body.until);
 }
 
@@ -64,6 +65,8 @@ void history_requests::show_excerpt(const waiting_request& x, excerpt what) {
   what.from = std::max({what.from, visible_begin(seen), room_.first()});
   if (what.thread != 0 || what.pinned)
     return select(x, what);
+  if (what.folded)
+    return show_folded(x, what);
   auto stay = what.back ? stay_at_or_before(seen, what.to) : stay_at_or_after(seen, what.from);
   auto from = stay ? std::max(what.from, stay->first) : 1;
   auto to = stay && stay->last != 0 ? std::min(what.to, stay->last) : what.to;
@@ -74,6 +77,19 @@ void history_requests::show_excerpt(const waiting_request& x, excerpt what) {
   auto rows = rows_of_page(what.limit);
   find_back(x, from, to, rows, limits::page_bytes,
             [this, x, what, to](seq_t found) { load_page(x, what, found, to); });
+}
+
+void history_requests::show_folded(const waiting_request& x, excerpt what) {
+  auto show = [this, x, back = what.back](const std::vector<seq_t>& seqs, bool more) {
+    auto end = more || seqs.empty() ? 0 : seqs.back();
+    presenter_.present_each(x, seqs, [this, x, back, end](const std::vector<row>& shown) {
+      answer(x, shown, back, end);
+    });
+  };
+  scan_folded(reader_for(x),
+              {room_.id, room_.view_of(*x.from, what.shared), what.from, what.to, what.back,
+               rows_of_page(what.limit)},
+              show);
 }
 
 /// Where so many rows and bytes begin that end at `to`; one row there is at least.

@@ -27,12 +27,14 @@ private:
     bool shared = false;
     seq_t thread = 0;
     bool pinned = false;
+    bool folded = false;
   };
 
   row_reader reader_for(const waiting_request& x);
   void find_since(const waiting_request& x, excerpt what, time_us since, time_us until);
   void find_until(const waiting_request& x, excerpt what, time_us until);
   void show_excerpt(const waiting_request& x, excerpt what);
+  void show_folded(const waiting_request& x, excerpt what);
   void find_back(const waiting_request& x, seq_t from, seq_t to, size_t most, size_t bytes,
                  const std::function<void(seq_t)>& then);
   void load_page(const waiting_request& x, excerpt what, seq_t from, seq_t to);

@@ -126,6 +126,9 @@ bool import_requests::ready(const waiting_request& x, const wire::import_batch& 
   std::vector<subjects::reactor_key> earlier;
   for (auto root : roots_in(body))
     earlier.emplace_back(root, user_id{});
+  for (auto& member : body.members)
+    for (auto seq : member.hidden)
+      earlier.emplace_back(seq, user_id{});
   auto known = subjects_.know(earlier) && know_ordinals(body.members, body.start - 1);
   if (!room_.tenant.empty())
     known = checks_.know_outsiders(body.outsiders, x.from->user) && known;
@@ -554,7 +557,7 @@ void import_requests::put_member(const wire::member_state& x) {
   }
   room_.members.put(user, member, log_.rows());
   for (auto seq : x.hidden) {
-    log_.rows().put(keys::hidden(room_.id, user, seq), record::encode(record::counter{1}));
+    subjects_.put_hidden(user, seq);
     log_.flush_if_complete();
   }
   log_.flush_if_complete();

@@ -36,16 +36,16 @@ std::set<user_id> users_mentioned_in(const wire::content& x) {
 revision_requests::revision_requests(room_state& room, room_log& log, lookups& reads,
                                      subjects& known, redaction& redactions, inbox_checks& checks,
                                      exactly_once& results, room_pace& pace, moderation_log& trail,
-                                     push_notes& notes)
+                                     push_notes& notes, late_writes& late)
     : room_(room), log_(log), reads_(reads), subjects_(known), redaction_(redactions),
-      checks_(checks), results_(results), pace_(pace), trail_(trail), notes_(notes) {
+      checks_(checks), results_(results), pace_(pace), trail_(trail), notes_(notes), late_(late) {
   // nop
 }
 
 // -- what a change needs ------------------------------------------------------------------
 
 bool revision_requests::ready(const waiting_request& x, const wire::revise& body) {
-  if (!results_.know(*x.from, body.counter))
+  if (!results_.know(*x.from, body.counter) || !late_.know(x.from->user, body.unseen_from))
     return false;
   if (body.what.kind == wire::revision_kind::recall)
     return redaction_.know({&body.what.target, 1});
@@ -127,11 +127,14 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
     return refuse(wrong);
   } else {
     subjects_.write(what.target);
-    log_.note_revision();
+    log_.note_revision(what.target);
+    if (!is_reaction(what.kind))
+      log_.note_row_change();
   }
   results_.store(x, body.counter, digest, std::move(what),
                  room_.members.current(from.user) != nullptr || from.is_service(),
-                 judged.rewritten != nullptr, of.apart);
+                 judged.rewritten != nullptr,
+                 of.apart ? shown_in::thread : late_.decide(from.user, body.unseen_from, false));
   if (takes_back)
     log_.flush(); // What is redacted weighs enough for an append.
 }
@@ -162,7 +165,6 @@ bool revision_requests::recall_by_order(const origin& by, std::span<const seq_t>
     }
     if (!subjects_.find(target)->now.edits.empty())
       log_.flush(); // The rows of its edits may weigh enough for an append.
-    redaction_.mark_gone(target);
     log_.store(by, 0, recall(by, target));
     log_.flush_if_complete();
   }
@@ -279,7 +281,7 @@ bool revision_requests::take_away(seq_t record, const subject& reaction) {
   wire::revision what{reaction.stands_at, wire::revision_kind::unreact, {}, reaction.text};
   (void)react({.user = reaction.by}, what, *message);
   subjects_.write(reaction.stands_at);
-  log_.note_revision();
+  log_.note_revision(reaction.stands_at);
   return true;
 }
 
@@ -318,13 +320,26 @@ ec revision_requests::react(const origin& from, wire::revision& what, subject& o
 
 // -- for oneself ----------------------------------------------------------------------------
 
+bool revision_requests::ready(const waiting_request& x, const wire::hide& body) {
+  std::vector<subjects::reactor_key> wanted;
+  for (auto seq : body.seqs)
+    if (room_.sees(*x.from, seq))
+      wanted.emplace_back(seq, user_id{});
+  return subjects_.know(wanted);
+}
+
 void revision_requests::decide(const waiting_request& x, const wire::hide& body) {
   for (auto seq : body.seqs)
     if (!room_.sees(*x.from, seq))
       return log_.refuse(x, ec::unknown_message);
+  auto user = x.from->user;
   for (auto seq : body.seqs)
-    log_.rows().put(keys::hidden(room_.id, x.from->user, seq), record::encode(record::counter{1}));
-  room_.members.note_hidden(x.from->user, log_.rows());
+    subjects_.put_hidden(user, seq);
+  std::optional<uint64_t> revisions;
+  if (room_.conversation && room_.rules.format >= record::format_with_list_index)
+    revisions = room_.conversation->revisions;
+  room_.members.note_hidden(user, body.seqs, revisions, log_.rows());
+  log_.note_row_change(user);
   notes_.on_hidden(x.from->user);
   log_.answer(x, wire::done{});
   auto news = wire::encode_answer(0, wire::hidden{room_.id, body.seqs});

@@ -4,6 +4,7 @@
 #include "actors/core/room/moderation/moderation_log.hpp"
 #include "actors/core/room/moderation/room_pace.hpp"
 #include "actors/core/room/timeline/edited_message.hpp"
+#include "actors/core/room/timeline/late_writes.hpp"
 #include "actors/core/room/timeline/redaction.hpp"
 
 #include <map>
@@ -28,10 +29,11 @@ class revision_requests {
 public:
   revision_requests(room_state& room, room_log& log, lookups& reads, subjects& known,
                     redaction& redactions, inbox_checks& checks, exactly_once& results,
-                    room_pace& pace, moderation_log& trail, push_notes& notes);
+                    room_pace& pace, moderation_log& trail, push_notes& notes, late_writes& late);
 
   bool ready(const waiting_request& x, const wire::revise& body);
   void decide(const waiting_request& x, const wire::revise& body);
+  bool ready(const waiting_request& x, const wire::hide& body);
   void decide(const waiting_request& x, const wire::hide& body);
 
   /// Recalls whatever stands at these places, without asking who may (wipes.hpp). False while it
@@ -66,6 +68,7 @@ private:
   room_pace& pace_;
   moderation_log& trail_;
   push_notes& notes_;
+  late_writes& late_;
   std::optional<known_version> edited_;
 };
 

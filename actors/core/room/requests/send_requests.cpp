@@ -22,9 +22,10 @@ namespace parley::core {
 
 send_requests::send_requests(room_state& room, room_log& log, inbox_checks& checks,
                              exactly_once& results, absentees& away, push_notes& notes,
-                             const audience& online, room_pace& pace, threads& replies)
+                             const audience& online, room_pace& pace, threads& replies,
+                             late_writes& late)
     : room_(room), log_(log), checks_(checks), results_(results), away_(away), notes_(notes),
-      online_(online), pace_(pace), threads_(replies) {
+      online_(online), pace_(pace), threads_(replies), late_(late) {
   // nop
 }
 
@@ -40,7 +41,7 @@ bool send_requests::ready(const waiting_request& x, const wire::send& body) {
       if (member.waits_from != 0 && !checks_.know_user(user, from))
         return false;
   }
-  return results_.know(*x.from, body.counter)
+  return results_.know(*x.from, body.counter) && late_.know(from, body.unseen_from)
          && (!body.content.extra
              || (threads_.know(*x.from, body.content)
                  && (room_.is_live() || checks_.know_file(from, body.content))));
@@ -109,7 +110,8 @@ void send_requests::store(const waiting_request& x, const wire::send& body, as_s
   notes_.on_message(*x.from, body.content);
   auto expires = room_.conversation->is_disappearing() ? log_.put_expiry(x.from->user) : 0;
   results_.store(x, body.counter, digest, as_stored(*x.from, body.content, expires), true,
-                 rewritten, apart);
+                 rewritten,
+                 apart ? shown_in::thread : late_.decide(x.from->user, body.unseen_from, true));
 }
 
 void send_requests::ask_for_preview(const wire::content& x) {

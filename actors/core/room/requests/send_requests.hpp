@@ -4,6 +4,7 @@
 #include "actors/core/room/members/inbox_checks.hpp"
 #include "actors/core/room/moderation/room_pace.hpp"
 #include "actors/core/room/timeline/exactly_once.hpp"
+#include "actors/core/room/timeline/late_writes.hpp"
 #include "actors/core/room/timeline/live_flow.hpp"
 #include "actors/core/room/timeline/push_notes.hpp"
 #include "actors/core/room/timeline/threads.hpp"
@@ -30,7 +31,7 @@ class send_requests {
 public:
   send_requests(room_state& room, room_log& log, inbox_checks& checks, exactly_once& results,
                 absentees& away, push_notes& notes, const audience& online, room_pace& pace,
-                threads& replies);
+                threads& replies, late_writes& late);
 
   bool ready(const waiting_request& x, const wire::send& body);
   bool ready(const waiting_request& x, const wire::broadcast& body);
@@ -83,6 +84,7 @@ private:
   const audience& online_;
   room_pace& pace_;
   threads& threads_;
+  late_writes& late_;
   live_flow flow_;
   std::map<user_id, std::chrono::microseconds> typing_; ///< When the others were told of them.
 };

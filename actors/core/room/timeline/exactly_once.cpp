@@ -99,21 +99,20 @@ bool exactly_once::has_digest(user_id user, uint64_t name, uint64_t digest) {
 
 void exactly_once::store(const waiting_request& x, uint64_t counter, uint64_t digest,
                          decltype(wire::message::body) body, bool seen, bool rewritten,
-                         bool apart) {
+                         shown_in where) {
   auto& now = room_.now;
   auto change = std::get_if<wire::revision>(&body);
   auto content = change != nullptr ? &change->content : std::get_if<wire::content>(&body);
   auto expires = content != nullptr ? content->expires() : 0;
-  auto& stored =
-    log_.store(*x.from, counter, std::move(body), 0, apart ? shown_in::thread : shown_in::timeline);
+  auto& stored = log_.store(*x.from, counter, std::move(body), 0, where);
   auto seq = stored.seq;
   if (x.read_at.count() != 0)
     room_.trace(passed::received, *x.from, seq, now.wall - (now.steady - x.read_at).count());
   room_.trace(passed::numbered, *x.from, seq, now.wall);
   if (!seen)
     seq = 0;
-  remember(*x.from,
-           {0, counter, seq, stored.ordinal, room_.last_time, digest, ec::none, rewritten, apart});
+  remember(*x.from, {0, counter, seq, stored.ordinal, room_.last_time, digest, ec::none, rewritten,
+                     where != shown_in::timeline});
   log_.answer(x, wire::sent{room_.id, seq, room_.last_time, false, expires, rewritten});
 }
 

@@ -40,10 +40,10 @@ public:
   bool has_digest(user_id user, uint64_t name, uint64_t digest);
 
   /// Stores it as the result of this request, and answers; with seq 0 unless it is `seen` by who
-  /// sends it. A record that is `apart` belongs only to a thread.
+  /// sends it.
   void store(const waiting_request& x, uint64_t counter, uint64_t digest,
              decltype(wire::message::body) body, bool seen = true, bool rewritten = false,
-             bool apart = false);
+             shown_in where = shown_in::timeline);
 
   /// Refuses it for good, also each copy of it that comes late, over a connection that broke.
   void refuse(const waiting_request& x, uint64_t counter, uint64_t digest, const complaint& why);

@@ -58,6 +58,7 @@ void presenter::present_rows(const waiting_request& x, const stored_page& page, 
   for (auto& y : page.hidden)
     hidden.insert(keys::seq_at_end(y.key.bytes()));
   auto view = room_.view_of(*x.from);
+  auto history = std::get_if<wire::read_history>(&x.what.body);
   std::vector<item> items;
   std::vector<query> queries;
   auto ask = [&queries](query what) {
@@ -78,8 +79,9 @@ void presenter::present_rows(const waiting_request& x, const stored_page& page, 
     }
     if (next.now.replies != 0 && !sees_all_from(view, seq))
       next.replies = ask(replies_in_view(room_, view, seq, seq));
-    if (next.now.tally.voters != 0)
-      next.vote = ask(query::of_row(keys::reacted(room_.id, seq, x.from->user)));
+    next.marks_own_reactions = history != nullptr && history->folded && !next.now.reactions.empty();
+    if (next.now.tally.voters != 0 || next.marks_own_reactions)
+      next.own = ask(query::of_row(keys::reacted(room_.id, seq, x.from->user)));
     items.push_back(std::move(next));
   }
   reads_.load_for(x, std::move(queries),
@@ -101,10 +103,12 @@ std::vector<row> presenter::finish(const origin& reader, const std::vector<item>
     if (x.last_edit && !found.results[*x.last_edit].empty())
       last_edit = found.results[*x.last_edit].front().value;
     record::reacted own;
-    if (x.vote && !found.results[*x.vote].empty())
+    if (x.own && !found.results[*x.own].empty())
       own =
-        record::decode<record::reacted>(found.results[*x.vote].front().value.bytes()).value_or(own);
-    x.stored.value = present(x.stored.value, x.now, last_edit, own.chosen);
+        record::decode<record::reacted>(found.results[*x.own].front().value.bytes()).value_or(own);
+    if (!x.marks_own_reactions)
+      own.with.clear();
+    x.stored.value = present(x.stored.value, x.now, last_edit, own);
     bytes += x.stored.value.size_bytes();
     if (bytes > limits::page_bytes && !result.empty())
       break;

@@ -37,7 +37,8 @@ private:
     record::revised now{};
     std::optional<size_t> last_edit{};
     std::optional<size_t> replies{};
-    std::optional<size_t> vote{};
+    std::optional<size_t> own{};
+    bool marks_own_reactions = false;
   };
 
   std::vector<row> finish(const origin& reader, const std::vector<item>& items,

@@ -166,7 +166,9 @@ void redaction::mark_gone(seq_t target) {
 void redaction::redact(seq_t target, wire::tombstone left) {
   auto& of = *subjects_.find(target);
   erase_words(target, left);
-  log_.note_revision();
+  mark_gone(target);
+  log_.note_revision(target);
+  log_.note_row_change();
   if (std::ranges::any_of(of.now.annotations, &record::annotation::picture))
     log_.rows().erase(keys::picture(room_.id, target));
   if (of.is == subject::message && (left.by != 0 || !of.now.empty())) {
@@ -242,6 +244,7 @@ void redaction::leave_thread(seq_t reply, seq_t root) {
   if (of->now.last_reply == reply)
     of->now.last_reply = before;
   subjects_.write(root);
+  log_.note_revision(root);
 }
 
 void redaction::finish() {

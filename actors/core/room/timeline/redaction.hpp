@@ -31,9 +31,6 @@ public:
   /// know().
   bool can_redact(seq_t target);
 
-  /// Before redact(): a message is to be unread for nobody (core/timeline/gone_messages.hpp).
-  void mark_gone(seq_t target);
-
   /// The append with the tombstones is the one that is being built afterwards.
   void redact(seq_t target, wire::tombstone left);
 
@@ -53,6 +50,7 @@ private:
   std::vector<seq_t> with_edits(seq_t target);
   void load(const std::vector<seq_t>& targets);
   void load_results(const std::set<seq_t>& messages, known_rows rows);
+  void mark_gone(seq_t target);
   void erase_words(seq_t target, wire::tombstone left);
   void leave_thread(seq_t reply, seq_t root);
 

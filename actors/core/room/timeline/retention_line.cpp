@@ -84,10 +84,15 @@ void retention_line::expire_before(seq_t seq, time_us time) {
   looked_ = true;
   auto& conversation = room_.conversation;
   if (conversation && (seq > room_.first() || time > conversation->first_time)) {
-    if (seq > room_.first())
+    auto deletes = seq > room_.first();
+    if (deletes)
       conversation->first = seq;
     conversation->first_time = std::max(conversation->first_time, time);
-    log_.append_apart([this] {
+    log_.append_apart([this, deletes] {
+      if (deletes) {
+        room_.members.note_droppable_change(log_.rows());
+        log_.note_row_change();
+      }
       log_.put_conversation();
       log_.rows().frees = true;
     });

@@ -1,5 +1,6 @@
 #include "actors/core/room/timeline/room_log.hpp"
 
+#include "actors/core/timeline/recent_revisions.hpp"
 #include "actors/core/timeline/retention.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
@@ -44,7 +45,7 @@ pending_append& room_log::building() {
 stored_message& room_log::store(const origin& from, uint64_t counter,
                                 decltype(wire::message::body) body, time_us at, shown_in where) {
   auto& pending = building();
-  room_.ordinal += std::holds_alternative<wire::content>(body) && where == shown_in::timeline;
+  room_.ordinal += std::holds_alternative<wire::content>(body) && where <= shown_in::late;
   room_.aside = where == shown_in::nowhere ? room_.aside + 1 : 0;
   room_.last_time = std::max(room_.last_time, at != 0 ? at : room_.now.wall);
   if (room_.conversation->first_time == nothing_left) {
@@ -55,10 +56,10 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
     plan_reorder();
   room_.members.note_change(pending.what);
   auto seq = ++room_.head;
-  auto bytes =
-    wire::encode_answer(0, wire::message{room_.id, seq, room_.ordinal, room_.last_time, from.user,
-                                         from.name, from.sender(), counter, std::move(body),
-                                         room_.aside, where == shown_in::thread});
+  auto bytes = wire::encode_answer(
+    0, wire::message{room_.id, seq, room_.ordinal, room_.last_time, from.user, from.name,
+                     from.sender(), counter, std::move(body), room_.aside,
+                     where == shown_in::thread, where == shown_in::late});
   pending.bytes_to_come += bytes.size_bytes();
   expect_burst(pending.messages);
   return pending.messages.emplace_back(
@@ -68,8 +69,8 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
 
 void room_log::store_aside(const origin& from, wire::event what) {
   what.kind = wire::event_kind::data_changed;
+  note_revision(what.target);
   store(from, 0, std::move(what), room_.last_time, shown_in::nowhere);
-  note_revision();
 }
 
 /// A room that was quiet moves at once, and a busy one after the lag.
@@ -126,12 +127,26 @@ frame room_log::take_answer() {
   return result;
 }
 
-void room_log::note_revision() {
+void room_log::note_revision(seq_t target) {
   room_.members.note_change(rows());
-  if (room_.rules.format < record::format_with_changes || std::exchange(building().revises, true))
+  if (room_.rules.format < record::format_with_changes)
     return;
-  ++room_.conversation->revisions;
-  put_conversation();
+  auto& row = *room_.conversation;
+  row.revisions += !std::exchange(building().revises, true);
+  if (room_.rules.format < record::format_with_list_index)
+    return;
+  if (row.recent.entries.empty())
+    row.recent.complete_after = row.revisions - 1;
+  add_revision(row.recent, target, row.revisions);
+}
+
+void room_log::note_row_change() {
+  building().changes_rows = room_.rules.format >= record::format_with_list_index;
+}
+
+void room_log::note_row_change(user_id user) {
+  if (room_.rules.format >= record::format_with_list_index)
+    building().shows.push_back({room_.id, {user}, row_changed{room_.id}});
 }
 
 void room_log::put_again(const key& at, frame value) {
@@ -267,6 +282,8 @@ void room_log::postpone(const waiting_request& x, time_us wait, std::string_view
 void room_log::flush() {
   if (!building_)
     return;
+  if (building_->revises)
+    put_conversation();
   if (!building_->messages.empty()) // With the row of their results.
     building_->what.rows.reserve(building_->what.rows.size() + 2);
   put_messages(*building_);
@@ -274,6 +291,7 @@ void room_log::flush() {
   places_.cover(*building_);
   room_.out->appends.push_back({shard_of(room_.id), epoch_, writer_, building_->number,
                                 std::move(building_->what), building_->droppable});
+  room_.out->appends.back().may_wait = building_->may_wait;
   in_flight_.push_back(std::move(building_));
 }
 

@@ -20,7 +20,8 @@ namespace parley::core {
 using sender_key = std::pair<user_id, device_id>;
 
 /// Where a record is shown (docs/decisions/0077-records-aside.md).
-enum class shown_in : uint8_t { timeline, thread, nowhere };
+/// A `late` one is in the timeline, but marks nothing as read (late_writes.hpp).
+enum class shown_in : uint8_t { timeline, late, thread, nowhere };
 
 /// The numbers of tasks that no seq names. A reminder adds the seq of its message to its number.
 inline constexpr uint64_t order_task = uint64_t{1} << 61;
@@ -45,7 +46,10 @@ struct pending_append {
   std::vector<events_wait> reports{}; ///< Events about cases and timers, for the dispatcher.
   std::vector<inbox_mail> to_inboxes{};
   std::vector<preview_job> previews{};
-  bool revises = false; ///< It changes stored messages.
+  bool revises = false;           ///< It changes stored messages.
+  bool changes_rows = false;      ///< It may change the counts or previews of all members.
+  bool may_wait = false;          ///< As in `append`.
+  std::vector<user_id> resting{}; ///< It grants their rests.
 
   /// Whether what comes next belongs into another one.
   bool full() const noexcept {
@@ -91,8 +95,12 @@ public:
   /// Takes back the answer that was given last, to a request that the room has made itself.
   frame take_answer();
 
-  /// Counts that this append changes stored messages, for devices that ask for changes.
-  void note_revision();
+  /// Records that this append changes a stored message, for devices that ask for changes.
+  void note_revision(seq_t target);
+
+  /// Tells the members, or one, that this append may change their counts or previews.
+  void note_row_change();
+  void note_row_change(user_id user);
 
   /// Puts a row that the append may have already; only the last value is written.
   void put_again(const key& at, frame value);

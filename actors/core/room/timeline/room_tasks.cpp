@@ -46,10 +46,8 @@ bool room_tasks::step() {
   if (!redaction_.know(expired))
     return false;
   do_due_tasks(expired);
-  auto may_wait = is_only_note && log_.building().answers.empty();
+  log_.building().may_wait = is_only_note && log_.building().answers.empty();
   log_.flush();
-  if (may_wait)
-    room_.out->appends.back().may_wait = true;
   redaction_.finish();
   found_.reset();
   is_due_ = std::exchange(due_, {}).size() == limits::tasks_at_once;
@@ -67,10 +65,8 @@ void room_tasks::do_due_tasks(const std::vector<seq_t>& expired) {
   };
   std::stable_partition(due_.begin(), due_.end(), is_expiry);
   for (auto& task : due_) {
-    if (is_expiry(task) && redaction_.can_redact(task.number)) {
-      redaction_.mark_gone(task.number);
+    if (is_expiry(task) && redaction_.can_redact(task.number))
       redaction_.redact(task.number, {.expired = true});
-    }
     timers.erase(task, log_.rows());
     if (is_expiry(task))
       log_.flush_if_complete();

@@ -121,6 +121,14 @@ void subjects::write(const reactor_key& who) {
   x.last_used = room_.now.steady;
 }
 
+void subjects::put_hidden(user_id user, seq_t target) {
+  auto yes = record::encode(record::counter{1});
+  log_.rows().put(keys::hidden(room_.id, user, target), yes);
+  if (auto x = find(target); x != nullptr && x->is == subject::message && !x->apart
+                             && room_.rules.format >= record::format_with_list_index)
+    log_.rows().put(keys::uncounted(room_.id, user, target), yes);
+}
+
 void subjects::forget_some() {
   forget_oldest(records_, limits::revised_in_memory, log_.durable());
   forget_oldest(reactions_, limits::revised_in_memory, log_.durable());

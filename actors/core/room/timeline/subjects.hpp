@@ -79,6 +79,9 @@ public:
   /// Puts the row with a known user's reactions and vote.
   void write(const reactor_key& who);
 
+  /// Puts the rows that hide a known record from a user.
+  void put_hidden(user_id user, seq_t target);
+
   /// Only between requests: what the one at the front has loaded stays.
   void forget_some();
 

@@ -16,7 +16,7 @@ namespace parley::core {
 namespace {
 
 constexpr std::string_view content =
-  "text? file? location? kind? body? sealed? reply_to? mentions? forwarded? data? attachments? thread? mention_all? alert? mention_spans? summary? push? poll? also_in_room?";
+  "text? file? location? kind? body? sealed? reply_to? mentions? forwarded? data? attachments? thread? mention_all? alert? mention_spans? summary? push? poll? also_in_room? unseen_from?";
 
 constexpr route table[]{
   // -- the node --
@@ -320,7 +320,7 @@ constexpr route table[]{
    .does = "Reads a range of messages, by default the last 50",
    .member = "history",
    .takes = "MessagesRequest",
-   .query = "before? after? since? until? limit? page? shared? with? thread?",
+   .query = "before? after? since? until? limit? page? shared? with? thread? folded?",
    .gives = "MessagesPage",
    .handle = read_messages},
   {.method = "PATCH",
@@ -358,7 +358,7 @@ constexpr route table[]{
    .does = "Reacts to a message",
    .member = "revise",
    .last = "target",
-   .query = "reaction",
+   .query = "reaction unseen_from?",
    .handle = ask_request,
    .status = 204,
    .also = R"({"change": "react"})"},
@@ -391,7 +391,7 @@ constexpr route table[]{
    .does = "Takes a reaction back",
    .member = "revise",
    .last = "target",
-   .query = "reaction",
+   .query = "reaction unseen_from?",
    .handle = ask_request,
    .status = 204,
    .also = R"({"change": "unreact"})"},
@@ -402,7 +402,7 @@ constexpr route table[]{
    .member = "revise",
    .last = "target",
    .takes = "RemovalRequest",
-   .query = "for?",
+   .query = "for? unseen_from?",
    .handle = take_message_back,
    .status = 204},
   {.method = "POST",
@@ -432,7 +432,8 @@ constexpr route table[]{
    .name = "listConversations",
    .does = "Lists your conversations",
    .member = "conversations",
-   .query = "which? page? limit? tag? unread? with? with_cursor? changed_since? tags? title?",
+   .query =
+     "which? page? limit? tag? unread? with? with_cursor? changed_since? tags? title? current? previews?",
    .handle = ask_request},
   {.method = "PATCH",
    .path = "/v1/conversations/{conversation}",

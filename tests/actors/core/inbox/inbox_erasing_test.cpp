@@ -42,7 +42,7 @@ struct erased_inbox : inbox_on_disk {
   /// Ada has left so many rooms that the first `count` drop out of her list.
   void drop_rooms(uint64_t count) {
     record::mailbox box{wire::conversation_kind::room, "old", 2, 1, 2, 0, 0, {}};
-    for (uint64_t i = 1; i <= limits::conversations_per_user; ++i) {
+    for (uint64_t i = 1; i <= limits::past_conversations; ++i) {
       box.since = static_cast<time_us>(i);
       put(keys::mailbox(ada, room(i)), record::encode(box));
     }
@@ -87,7 +87,7 @@ struct erased_inbox : inbox_on_disk {
 BOOST_FIXTURE_TEST_CASE(a_user_is_erased_in_rooms_that_dropped_out_of_the_list, erased_inbox) {
   drop_rooms(many);
   execute(erase_user{});
-  BOOST_TEST(rooms_ordered() == limits::conversations_per_user + many);
+  BOOST_TEST(rooms_ordered() == limits::past_conversations + many);
   BOOST_TEST(largest_read <= limits::conversations_at_once);
 }
 
@@ -95,7 +95,7 @@ BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_rooms_that_dropped_out_of_the_list, 
   drop_rooms(1);
   record::wipe what{.by = "service", .until = wire::for_ever, .file = std::string(32, 'x')};
   step(inbox_event{wipe_order{{room(0), 1, ada}, std::make_shared<const record::wipe>(what)}});
-  BOOST_TEST(rooms_ordered() == limits::conversations_per_user + 1);
+  BOOST_TEST(rooms_ordered() == limits::past_conversations + 1);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_a_chat_that_is_not_in_the_list_yet, erased_inbox) {
@@ -124,7 +124,7 @@ BOOST_FIXTURE_TEST_CASE(an_account_is_deleted_in_rooms_that_dropped_out_of_the_l
   auto closing = outbox().at(0);
   for (int repeat = 0; repeat < 2; ++repeat) {
     step(inbox_event{closing_due{closing.conversation, closing.version}});
-    BOOST_TEST(rooms_ordered() == limits::conversations_per_user + many);
+    BOOST_TEST(rooms_ordered() == limits::past_conversations + many);
   }
   BOOST_TEST(disk.rows() == outbox().size() + 1); // The account.
 }

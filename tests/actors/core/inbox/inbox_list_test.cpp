@@ -43,6 +43,8 @@ struct fixture : inbox_on_disk {
   bool asks_own = false;
   size_t heads_asked = 0;
   conversation_id silent_room; ///< It does not answer with its head.
+  conversation_id slow_room;   ///< Its grant of a rest waits in `late_grant`.
+  rest_decided late_grant;
 
   fixture() {
     record::account account{"ada", record::role::person, {}, {}, 1};
@@ -124,7 +126,39 @@ struct fixture : inbox_on_disk {
         head answer{x.to, known.head, known.ordinal, known.time};
         answer.has_own = asked->want_own;
         step(inbox_event{answer});
+      } else if (auto wish = std::get_if<ask_rest>(&x.what)) {
+        rest_decided grant{x.to, wish->ticket, true};
+        if (x.to == slow_room)
+          late_grant = grant;
+        else
+          step(inbox_event{grant});
       }
+  }
+
+  wire::conversations_page quiet_page(const wire::list_conversations& what) {
+    auto quiet = parley::testing::logged_in(origin{phone, ada, {7}, {}, "ada", true});
+    step(inbox_event{requests{quiet, {{++numbers, what, {}}}}});
+    auto said = wire::decode_server(answers.at({phone, numbers})).value_or(wire::server_frame{});
+    return std::get<wire::conversations_page>(said.body);
+  }
+
+  void let_all_rest() {
+    begin();
+    inbox->follow_format(record::format_with_list_index);
+    quiet_page({});
+    for (auto i = 0; i < 10; ++i) {
+      now.steady += limits::conversations_pause;
+      step(inbox_event{tick{}});
+    }
+  }
+
+  /// As a restore does.
+  void invalidate_index() {
+    std::optional<std::string> row;
+    BOOST_REQUIRE(read_row(disk, keys::account(ada), row).ok());
+    auto account = record::decode<record::account>(row.value_or("")).value_or(record::account{});
+    account.list_index.incarnation = 0;
+    write(keys::account(ada), record::encode(account));
   }
 
   uint64_t say(session_id from, const wire::client_body& body) {
@@ -175,52 +209,55 @@ using order = std::vector<uint64_t>;
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
-BOOST_AUTO_TEST_CASE(without_a_device_a_further_page_asks_only_its_own_rooms) {
-  for (uint64_t i = 1; i <= 30; ++i)
-    add_room(i);
-  begin();
-  auto quiet = parley::testing::logged_in(origin{phone, ada, {7}, {}, "ada", true});
-  auto page_after = [&](const wire::conversation& last) {
-    heads_asked = 0;
-    wire::list_conversations what{last.id, 5, list::shown};
-    what.active = rooms[last.id].time;
-    step(inbox_event{requests{quiet, {{++numbers, what, {}}}}});
-    auto said = wire::decode_server(answers.at({phone, numbers}));
-    return std::get<wire::conversations_page>(said->body).conversations;
+BOOST_AUTO_TEST_CASE(a_page_costs_the_same_however_many_conversations_rest) {
+  auto queries_with = [this](uint64_t count, uint64_t from) {
+    invalidate_index();
+    for (auto i = from; i <= count; ++i) {
+      add_room(i, "order", {i <= 3 ? "open" : "done"});
+      store(i);
+    }
+    let_all_rest();
+    heads_asked = queries_made = 0;
+    begin();
+    auto all = quiet_page({{}, 5, list::shown});
+    BOOST_TEST(all.total == count);
+    BOOST_TEST(all.unread == count);
+    BOOST_TEST(index_of(all.conversations.at(4).id) == count - 4);
+    BOOST_TEST(quiet_page({.after = {}, .which = list::shown, .tag = "open"}).unread == 3u);
+    BOOST_TEST(heads_asked == 0u);
+    return queries_made;
   };
-  auto first = page_after({});
-  BOOST_TEST(heads_asked == 30u);
-  store(24); // It moves to the first page.
-  auto second = page_after(first.back());
-  BOOST_TEST(heads_asked == 5u);
-  BOOST_TEST(index_of(second.at(1).id) == 23u);
-  now.steady += limits::list_order_kept;
-  page_after(second.back());
-  BOOST_TEST(heads_asked == 30u);
+  auto few = queries_with(30, 1);
+  BOOST_TEST(queries_with(600, 31) == few);
 }
 
-BOOST_AUTO_TEST_CASE(without_a_device_a_list_by_tag_asks_only_the_rooms_that_have_it) {
-  for (uint64_t i = 1; i <= 30; ++i)
-    add_room(i, "order", {i <= 3 ? "open" : "done"});
-  begin();
-  auto quiet = parley::testing::logged_in(origin{phone, ada, {7}, {}, "ada", true});
-  auto unread_in = [&](std::string_view tag) {
-    heads_asked = 0;
-    wire::list_conversations what{{}, 5, list::shown};
-    what.tag = tag;
-    step(inbox_event{requests{quiet, {{++numbers, what, {}}}}});
-    auto said = wire::decode_server(answers.at({phone, numbers})).value_or(wire::server_frame{});
-    return std::get<wire::conversations_page>(said.body).unread;
-  };
-  for (uint64_t round : {1, 2}) {
-    store(2);
-    store(20);
-    BOOST_TEST(unread_in("open") == round);
-    BOOST_TEST(heads_asked == 3u);
-    BOOST_TEST(unread_in("") == 2 * round);
-  }
-  BOOST_TEST(unread_in("other") == 0u);
-  BOOST_TEST(heads_asked == 0u);
+BOOST_AUTO_TEST_CASE(a_note_brings_a_resting_conversation_to_the_top) {
+  for (uint64_t i = 1; i <= 20; ++i)
+    add_room(i);
+  let_all_rest();
+  store(3);
+  write(keys::change_note(ada, room_of(3)), record::encode(record::counter{1}));
+  heads_asked = 0;
+  auto all = quiet_page({{}, 0, list::shown});
+  BOOST_TEST(heads_asked == 1u);
+  BOOST_TEST(all.conversations.size() == 20u);
+  BOOST_TEST(index_of(all.conversations.at(0).id) == 3u);
+  BOOST_TEST(all.total == 20u);
+  BOOST_TEST(all.unread == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_grant_that_a_note_has_overtaken_does_not_count) {
+  for (uint64_t i = 1; i <= 20; ++i)
+    add_room(i);
+  slow_room = room_of(3);
+  let_all_rest();
+  store(3);
+  write(keys::change_note(ada, room_of(3)), record::encode(record::counter{1}));
+  BOOST_TEST(quiet_page({{}, 0, list::shown}).unread == 1u);
+  step(inbox_event{late_grant});
+  write(keys::change_note(ada, room_of(3)), {});
+  store(3);
+  BOOST_TEST(quiet_page({{}, 0, list::shown}).unread == 2u);
 }
 
 BOOST_AUTO_TEST_CASE(without_a_device_a_list_is_answered_although_a_leader_changes_meanwhile) {
@@ -439,7 +476,7 @@ BOOST_AUTO_TEST_CASE(mentions_are_counted_again_only_where_something_changed) {
   tell(1, true, true);
   queries_made = 0;
   BOOST_TEST(ask<wire::conversations_page>(one).mentions == count + 1);
-  BOOST_TEST(queries_made == 5u + 3u); // And the counts of that one.
+  BOOST_TEST(queries_made == 7u + 3u); // And the counts of that one.
   ask<wire::conversation>(wire::read{{room_of(2), 2}});
   BOOST_TEST(page().mentions == count);
 }

@@ -52,7 +52,8 @@ struct fixture : with_clocks<devices_on_disk> {
     auto bytes = wire::encode(wire::client_frame{1, what});
     auto who = parley::testing::logged_in(origin{from, ada, device, {}, "ada", true});
     step(inbox_event{requests{who, {{1, wire::decode_client(bytes)->body, bytes}}}});
-    step(inbox_event{parley::head{club, head, head}});
+    step(inbox_event{
+      parley::head{.conversation = club, .seq = head, .ordinal = head, .has_own = true}});
     return code_of(wire::decode_server(answers.at({from, 1}))->body);
   }
 

@@ -25,7 +25,9 @@ conversation_id room_of(uint64_t i) {
   return {1, i + 1};
 }
 
-/// Ada, in as many rooms as one may be.
+constexpr size_t room_count = 10'000;
+
+/// Ada, with a long list that has no index.
 struct fixture {
   core::inbox ada_s{ada, {1}, 1};
   moment now{1'000'000, 1h};
@@ -75,7 +77,7 @@ struct fixture {
     auto read = out.loads.front();
     std::vector<std::vector<row>> found{{{keys::account(ada), record::encode(account)}}, {}, {}};
     size_t part = 1; // Of what is read there, with the conversations.
-    for (uint64_t i = 0; i < limits::conversations_per_user; ++i) {
+    for (uint64_t i = 0; i < room_count; ++i) {
       record::mailbox box;
       box.kind = wire::conversation_kind::room;
       box.joined = i == 0 ? joined : 1;
@@ -92,7 +94,7 @@ struct fixture {
     }
     step(rows{read.token, ec::none, found});
     connect(std::move(resume));
-    for (uint64_t i = 0; i < limits::conversations_per_user; ++i)
+    for (uint64_t i = 0; i < room_count; ++i)
       step(inbox_event{head{.conversation = room_of(i), .seq = 9, .ordinal = 9}});
   }
 
@@ -208,20 +210,20 @@ BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(a_new_device_in_every_room_begins_in_entries_that_fit) {
   log_in(false, {});
-  BOOST_TEST(rows_in_entries() == limits::conversations_per_user + 1);
+  BOOST_TEST(rows_in_entries() == room_count + 1);
   auto& last = appends.back().what.rows.back();
   BOOST_TEST((last.key == keys::account(ada))); // That says that all cursors are there.
 }
 
 BOOST_AUTO_TEST_CASE(the_cursors_of_every_room_are_written_in_entries_that_fit) {
   std::vector<wire::cursor> resume;
-  for (uint64_t i = 0; i < limits::conversations_per_user; ++i)
+  for (uint64_t i = 0; i < room_count; ++i)
     resume.push_back({room_of(i), 9});
   log_in(true, std::move(resume));
   appends.clear();
   step(inbox_event{detach{session}});
   // And when that was, and how long the device was online.
-  BOOST_TEST(rows_in_entries() == limits::conversations_per_user + 2);
+  BOOST_TEST(rows_in_entries() == room_count + 2);
 }
 
 BOOST_AUTO_TEST_CASE(where_a_stay_begins_is_said_with_every_burst_until_one_is_acknowledged) {
@@ -297,7 +299,7 @@ BOOST_AUTO_TEST_CASE(where_a_stay_begins_is_said_once_to_who_has_some_of_it) {
 // It may only be slow, and what it is sent makes it no faster.
 BOOST_AUTO_TEST_CASE(who_does_not_answer_is_sent_one_message_again_and_may_still_answer_all) {
   std::vector<wire::cursor> resume{{room_of(0), 6}};
-  for (uint64_t i = 1; i < limits::conversations_per_user; ++i)
+  for (uint64_t i = 1; i < room_count; ++i)
     resume.push_back({room_of(i), 9});
   log_in(true, std::move(resume));
   BOOST_TEST(pushes_of_page({message_row(7), message_row(8), message_row(9)}) == "7 8 9");
@@ -311,7 +313,7 @@ BOOST_AUTO_TEST_CASE(who_does_not_answer_is_sent_one_message_again_and_may_still
 
 BOOST_AUTO_TEST_CASE(who_does_not_answer_is_sent_it_again_after_longer_and_longer_pauses) {
   std::vector<wire::cursor> resume{{room_of(0), 8}};
-  for (uint64_t i = 1; i < limits::conversations_per_user; ++i)
+  for (uint64_t i = 1; i < room_count; ++i)
     resume.push_back({room_of(i), 9});
   log_in(true, std::move(resume));
   BOOST_TEST(pushes_of_page({message_row(9)}) == "9");
@@ -421,18 +423,18 @@ BOOST_AUTO_TEST_CASE(a_read_cursor_ahead_of_the_copy_waits_for_it) {
   BOOST_TEST(out.parcels.empty());
   BOOST_TEST(out.appends.empty());
   out = {};
-  ada_s.step(inbox_event{head{.conversation = room_of(0), .seq = 9, .ordinal = 9}}, now, out);
+  ada_s.step(inbox_event{head{.conversation = room_of(0), .seq = 9, .ordinal = 9, .has_own = true}},
+             now, out);
   BOOST_TEST(std::count_if(out.loads.begin(), out.loads.end(), is_read) == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_read_mark_is_not_cut_down_to_a_head_that_is_older_than_the_mark) {
   log_in(true, {});
   step(inbox_event{requests{who, {{2, wire::read{{room_of(0), 10}}, {}}}}});
-  step(inbox_event{head{.conversation = room_of(0), .seq = 9, .ordinal = 9}});
-  row stored{keys::message(room_of(0), 10), wire::encode_answer(0, wire::message{})};
-  BOOST_REQUIRE(loads.back().queries[0].range.from == stored.key);
-  step(rows{loads.back().token, ec::none, {{stored}}});
-  step(inbox_event{head{.conversation = room_of(0), .seq = 10, .ordinal = 10}});
+  auto ticket = std::get<subscribe>(mail.back().what).ticket;
+  for (auto [seq, answers] : {std::pair{9u, ticket - 1}, {10u, ticket}})
+    step(inbox_event{head{
+      .conversation = room_of(0), .seq = seq, .ordinal = seq, .has_own = true, .ticket = answers}});
   auto box = record::decode<record::mailbox>(appends.back().what.rows.at(0).value.bytes());
   BOOST_TEST(box.value_or(record::mailbox{}).read_seq == 10u);
 }

@@ -32,6 +32,7 @@ struct room_on_disk {
   user_checked full; ///< What each list has no place for.
   user_id nobody;    ///< Does not exist.
   bool holds_commits = false;
+  bool delivers_outbox = true;
   bool holds_foreign_rows =
     false; ///< Rows of other shards go to `foreign_rows`, and not to the room.
   std::vector<rows> foreign_rows;
@@ -89,10 +90,14 @@ struct room_on_disk {
     for (auto& x : out.tells)
       tells.push_back(std::move(x));
     for (auto& x : out.relays)
-      if (auto added = std::get_if<outbox_added>(&x.what))
+      if (auto added = std::get_if<outbox_added>(&x.what)) {
+        auto version = added->row.version;
         (added->row.invitation.is_note ? notes : outbox).push_back(std::move(added->row));
-      else if (auto done = std::get_if<outbox_confirmed>(&x.what))
+        if (added->room_waits && delivers_outbox)
+          step(room_event{outbox_delivered{version}});
+      } else if (auto done = std::get_if<outbox_confirmed>(&x.what)) {
         confirmed.push_back(*done);
+      }
     for (auto& x : out.inboxes)
       if (std::holds_alternative<check_user>(x.what))
         step(room_event{checked(x.to)});

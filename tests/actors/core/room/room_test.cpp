@@ -281,6 +281,8 @@ BOOST_AUTO_TEST_CASE(what_is_hidden_is_told_before_that_is_shown) {
   say("ada", wire::hide{id, own});
   say("bob", text("bob", "three"));
   commit_together();
+  BOOST_TEST(told(ada) == "2"); // The room reads a message before it is hidden.
+  commit_together();
   BOOST_TEST(told(ada) == "2 | shown | 3");
 }
 

@@ -139,6 +139,9 @@ struct webhook_world {
       });
     for (auto& x : out.rooms)
       give(x.to, x.what);
+    for (auto& x : out.relays)
+      if (auto added = std::get_if<outbox_added>(&x.what); added != nullptr && added->room_waits)
+        give(added->row.conversation, room_event{outbox_delivered{added->row.version}});
     for (auto& x : out.inboxes)
       if (auto asked = std::get_if<check_user>(&x.what))
         give(asked->asker, room_event{user_checked{x.to, true}});

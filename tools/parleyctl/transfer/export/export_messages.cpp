@@ -120,7 +120,7 @@ private:
   void take(const wire::message& x) {
     if (x.aside != 0)
       return;
-    if (x.counter != 0 && !x.apart)
+    if (x.counter != 0 && !x.apart && !x.keeps_unread)
       out_.last_written[std::string{x.sender_name}] = x.seq;
     auto now = state_of(x);
     if (now && is_exported(x, now->content)

@@ -1,4 +1,4 @@
-#include "actors/core/inbox/delivery/conversation_list.hpp"
+#include "actors/core/inbox/list/conversation_list.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -30,7 +30,7 @@ BOOST_AUTO_TEST_CASE(of_a_forgotten_conversation_nothing_is_known_or_kept) {
   all.set_head_known(gone, false);
   BOOST_TEST(all.heads_known());
   BOOST_TEST(all.at({1, 1}).delivered == 0u);
-  BOOST_TEST(all.empty());
+  BOOST_TEST(all.size() == 0u);
 }
 
 BOOST_AUTO_TEST_CASE(what_was_left_has_nothing_unread_and_is_seen_to_its_end) {

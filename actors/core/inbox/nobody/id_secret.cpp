@@ -1,4 +1,4 @@
-#include "actors/core/inbox/id_secret.hpp"
+#include "actors/core/inbox/nobody/id_secret.hpp"
 
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"

@@ -21,7 +21,8 @@ struct history_view {
 
   /// Returns the stays of a member. A current member also gets everything from `shared_from` on,
   /// unless that is 0.
-  static history_view of_member(const record::member& x, seq_t shared_from) {
+  template <class Row>
+  static history_view of_member(const Row& x, seq_t shared_from) {
     history_view result{x.joined, x.left, x.earlier};
     if (shared_from == 0 || x.left != 0)
       return result;

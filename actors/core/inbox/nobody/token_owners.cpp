@@ -1,4 +1,4 @@
-#include "actors/core/inbox/push/token_owners.hpp"
+#include "actors/core/inbox/nobody/token_owners.hpp"
 
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/limits/engine.hpp"

@@ -2,16 +2,14 @@
 
 #include "actors/core/inbox/inbox_state.hpp"
 
-#include <array>
 #include <functional>
-#include <map>
 #include <vector>
 
 namespace parley::core {
 
-/// How far the user's conversations go. While a device is online, each room is told that somebody
-/// listens, and answers with its head; when the last device has gone it is told that nobody does.
-/// Resting conversations (conversation_rests.hpp) are told together, and asked only after a note.
+/// How far the user's active conversations go. While a device is online, the inbox subscribes to
+/// each room, which answers with its head. Without a device, rooms are asked when a request needs
+/// it.
 class conversation_heads {
 public:
   /// `known` follows for each conversation whose head becomes known.
@@ -22,9 +20,13 @@ public:
 
   /// Tells the room of this one that somebody listens.
   void subscribe(conversation_id id, list_entry& x);
+  void unsubscribe(conversation_id id, list_entry& x);
 
-  /// Without a device nobody listens: asks how far these go, as they do now.
-  void ask_once(const std::vector<conversation_id>& which);
+  /// Asks how far these go now. Answers to earlier questions no longer count.
+  void ask(const std::vector<conversation_id>& which);
+
+  /// Calls `then` when each of these has had a known head, and asks for those that have none.
+  void when_known(std::vector<conversation_id> which, std::function<void()> then);
 
   /// What the head promised is not in history; on a node that does not lead the conversation,
   /// perhaps not yet. The room is asked again.
@@ -33,24 +35,22 @@ public:
   /// Takes the answer of a room; null if it says nothing.
   list_entry* take(const head& x);
 
-  /// Asks the conversations that have left a note.
-  void ask_changed(const notes_found& x);
-
-  /// Takes the head of a conversation without a note from its rest. Returns null for a late answer.
-  list_entry* take_unchanged(conversation_id id, time_us ticket);
-
-  /// Asks all rooms again while a device is online, for no room tells of its revisions by itself.
-  void ask_all_again();
-
   /// The head is known: what waited for it goes on.
   void settle(conversation_id id);
 
-  /// Tells more rooms when those who were told have answered.
-  void go_on();
+  /// To be called after each step.
+  void go_on() {
+    if (!waiters_.empty() || !rooms_to_tell_.empty())
+      resume();
+  }
 
   void tick();
   std::chrono::microseconds deadline() const noexcept {
     return tell_at_;
+  }
+
+  bool has_waiters() const noexcept {
+    return !waiters_.empty();
   }
 
   bool idle() const noexcept {
@@ -58,16 +58,20 @@ public:
   }
 
 private:
-  using rooms_by_shard = std::array<std::vector<resting_rooms::room>, shard_count>;
+  struct waiter {
+    std::vector<conversation_id> missing;
+    std::function<void()> then;
+  };
 
-  void tell_resting(rooms_by_shard& which, resting_rooms::verb what, time_us ticket);
-  bool answers_last(conversation_id x);
+  void enqueue(conversation_id id, list_entry& x);
+  void tell(conversation_id id, list_entry& x);
   void tell_more();
+  void resume();
 
   inbox_state& state_;
   std::function<void(conversation_id)> known_;
   fifo<conversation_id> rooms_to_tell_;
-  std::map<conversation_id, unsigned> asked_once_; ///< And how many answers are to come.
+  std::vector<waiter> waiters_;
   std::chrono::microseconds tell_at_ = never;
 };
 

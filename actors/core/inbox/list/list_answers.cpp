@@ -1,0 +1,238 @@
+#include "actors/core/inbox/list/list_answers.hpp"
+
+#include "actors/core/base/page.hpp"
+#include "actors/core/inbox/list/list_page.hpp"
+#include "actors/core/inbox/queries/room_query.hpp"
+#include "actors/core/inbox/queries/wide_probes.hpp"
+#include "schema/codec.hpp"
+#include "schema/limits/additions.hpp"
+#include "schema/limits/requests.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace parley::core {
+
+namespace {
+
+list_query query_of(const wire::list_conversations& x, uint64_t tenant) {
+  list_query result{.tenant = tenant,
+                    .order = list_order::id,
+                    .limit = rows_of_page(x.limit),
+                    .unread = x.unread,
+                    .current = x.current,
+                    .tags = {x.tags.begin(), x.tags.end()},
+                    .title = std::string{x.title}};
+  if (!x.tag.empty())
+    result.tags.emplace(result.tags.begin(), x.tag);
+  if (x.after)
+    result.after = {x.after, x.active, x.pinned};
+  if (x.which != wire::conversation_list::all) {
+    result.order = list_order::pinned_first;
+    result.hidden = x.which == wire::conversation_list::hidden;
+  }
+  return result;
+}
+
+} // namespace
+
+/// On a single node, the inbox of a connected device is told of each message before its sender is.
+/// Otherwise, and for the count of revisions, the rooms are asked.
+void list_answers::when_current(const waiting_request& x, std::function<void()> then) {
+  auto list = std::get_if<wire::list_conversations>(&x.what.body);
+  auto is_told = !state_.in_cluster && state_.device_of(x.from->session) != nullptr;
+  prepare(!is_told || (list != nullptr && list->wants_cursor()),
+          [this, x, then = std::move(then)](bool ok) { ok ? then() : io_.refuse(x, ec::retry); });
+}
+
+void list_answers::prepare(bool asks_rooms, const std::function<void(bool)>& then) {
+  if (asks_rooms)
+    store_.read_notes();
+  store_.when_loaded([this, asks_rooms, then] {
+    auto all = state_.list.ids();
+    auto outdated = all;
+    if (!asks_rooms)
+      std::erase_if(outdated, [this](auto id) { return !state_.list.at(id).outdated; });
+    heads_.ask(outdated);
+    heads_.when_known(std::move(all), [this, then] { counter_.count(state_.list.ids(), then); });
+  });
+}
+
+// -- pages ------------------------------------------------------------------------------------
+
+void list_answers::decide(const waiting_request& x, const wire::list_conversations& body) {
+  if (!body.changed_since.empty() && !is_list_cursor(body.changed_since))
+    return io_.refuse(x, {ec::malformed, "'changed_since' must be the 'cursor' of an answer"});
+  when_current(x, [this, x, with_cursor = body.wants_cursor()] {
+    with_cursor ? show_changes(x) : show_list(x);
+  });
+}
+
+void list_answers::show_list(const waiting_request& x) {
+  select_rows(
+    state_, store_,
+    query_of(std::get<wire::list_conversations>(x.what.body), state_.listed_tenant(*x.from)),
+    [this, x](const list_selection& found) { answer(x, found, nullptr); });
+}
+
+/// The answer waits for the stamps, as every answer from memory waits for earlier appends.
+void list_answers::show_changes(const waiting_request& x) {
+  auto& asked = std::get<wire::list_conversations>(x.what.body);
+  auto what = query_of(asked, state_.listed_tenant(*x.from));
+  effect stamps;
+  auto changes = std::make_shared<list_changes>(state_, asked.changed_since, what.tenant, stamps);
+  if (!stamps.empty())
+    io_.commit_for(x, std::move(stamps), [] {});
+  if (!changes->are_known())
+    return select_rows(state_, store_, what,
+                       [this, x, changes](auto& found) { answer(x, found, changes); });
+  auto limit = std::exchange(what.limit, 0);
+  changes->select(state_, store_, limit, [this, x, changes, what](const list_rows& changed) {
+    select_rows(state_, store_, what, [this, x, changes, changed](list_selection totals) {
+      totals.rows = changed;
+      answer(x, totals, changes);
+    });
+  });
+}
+
+void list_answers::answer(const waiting_request& x, const list_selection& found,
+                          const std::shared_ptr<const list_changes>& changes) {
+  auto& asked = std::get<wire::list_conversations>(x.what.body);
+  page_options options{wire::has_extra(asked.with, wire::with_data), asked.previews};
+  if (changes && changes->are_known())
+    options.revised_since = changes->since();
+  auto send = [this, x, found, changes, which = asked.which](wire::conversations_page* page) {
+    if (page == nullptr)
+      return io_.refuse(x, ec::retry);
+    page->more = page->more || found.more;
+    add_totals(found, which == wire::conversation_list::shown, *page);
+    auto cursor = changes ? changes->complete(*page) : std::string{};
+    page->cursor = cursor;
+    io_.answer_from_memory(x, std::move(*page));
+    rests_.after_list();
+  };
+  read_page(state_, io_, found.rows, options, std::move(send));
+}
+
+void list_answers::add_totals(const list_selection& found, bool of_shown,
+                              wire::conversations_page& to) const {
+  to.total = static_cast<uint32_t>(found.total);
+  if (!of_shown)
+    return;
+  to.unread = found.unread;
+  to.muted_unread = found.muted_unread;
+  to.mentions = static_cast<uint32_t>(found.mentions);
+  to.badge = pushes_.badge();
+}
+
+// -- requests across conversations ------------------------------------------------------------
+
+bool list_answers::admits_wide(const waiting_request& x) {
+  auto most =
+    x.from->is_trusted() ? limits::room_queries_per_second : limits::wide_requests_per_second;
+  if (wide_rate_.take(per_second(most), state_.now.steady))
+    return true;
+  io_.refuse(x, {ec::too_fast,
+                 "at most " + std::to_string(most) + " requests across conversations a second"});
+  return false;
+}
+
+void list_answers::probe(const waiting_request& x, std::string_view page) {
+  if (admits_wide(x))
+    when_current(x, [this, x, page] { probe_conversations(state_, io_, store_, x, page); });
+}
+
+void list_answers::decide(const waiting_request& x, const wire::search_all& body) {
+  probe(x, body.page);
+}
+
+void list_answers::decide(const waiting_request& x, const wire::unread_threads& body) {
+  probe(x, body.page);
+}
+
+void list_answers::decide(const waiting_request& x, const wire::list_scheduled& body) {
+  probe(x, body.page);
+}
+
+void list_answers::decide(const waiting_request& x, const wire::query_rooms& body) {
+  auto run = [this, x] { query_rooms(state_, io_, store_, x); };
+  if (admits_wide(x))
+    body.name.empty() ? run() : when_current(x, run);
+}
+
+// -- row updates ------------------------------------------------------------------------------
+
+void list_answers::push_soon(conversation_id id) {
+  if (std::ranges::none_of(state_.devices, [](auto& x) { return x.who->row_updates; }))
+    return;
+  to_push_.insert(id);
+  push_at_ = std::min(push_at_, state_.now.steady + limits::row_updates_every);
+}
+
+void list_answers::tick() {
+  if (state_.now.steady < deadline())
+    return;
+  std::vector<conversation_id> which;
+  while (!to_push_.empty() && which.size() < limits::page_rows)
+    which.push_back(to_push_.extract(to_push_.begin()).value());
+  push_at_ = to_push_.empty() ? never : state_.now.steady + limits::row_updates_every;
+  is_pushing_ = !which.empty();
+  if (which.empty())
+    return;
+  store_.activate(which);
+  prepare(false, [this, which](bool) {
+    std::set<uint64_t> tenants;
+    for (auto& x : state_.devices)
+      if (x.who->row_updates)
+        tenants.insert(state_.listed_tenant(*x.who));
+    push_rows(which, {tenants.begin(), tenants.end()});
+  });
+}
+
+/// A row that could not be counted or read, or did not fit, is part of the next batch.
+void list_answers::push_rows(const std::vector<conversation_id>& which,
+                             std::vector<uint64_t> tenants) {
+  is_pushing_ = !tenants.empty();
+  if (tenants.empty())
+    return;
+  auto tenant = tenants.back();
+  tenants.pop_back();
+  auto changed = std::make_shared<std::vector<list_row>>();
+  for (auto id : which)
+    if (auto at = state_.list.find(id);
+        at != state_.list.end() && at->second.box.tenant == tenant) {
+      changed->push_back({id, at->second});
+      if (at->second.head_known && !at->second.outdated) // The copy has all news up to now.
+        to_push_.erase(id);
+    }
+  auto read = [this, which, tenants, tenant, changed](const list_selection& totals) {
+    auto send = [this, which, tenants, tenant, changed, totals](wire::conversations_page* page) {
+      auto count = page != nullptr ? page->conversations.size() : 0;
+      for (size_t i = 0; i < changed->size(); ++i)
+        if (auto& x = (*changed)[i]; i >= count || !x.entry.is_counted()
+                                     || page->conversations[i].head != x.entry.visible_head())
+          push_soon(x.id);
+      if (page != nullptr && !state_.lists_tenants()) // The tenant of a removed room is not known.
+        std::ranges::copy_if(which, std::back_inserter(page->removed),
+                             [this](conversation_id id) { return !state_.list.is_active(id); });
+      if (page != nullptr && (count != 0 || !page->removed.empty())) {
+        page->more = false;
+        add_totals(totals, true, *page);
+        push_page(tenant, *page);
+      }
+      push_rows(which, tenants);
+    };
+    read_page(state_, io_, changed, {.previews = true}, send);
+  };
+  select_rows(state_, store_, {.tenant = tenant, .hidden = false}, read);
+}
+
+void list_answers::push_page(uint64_t tenant, const wire::conversations_page& page) {
+  io_.commit({}, [this, tenant, bytes = wire::encode_answer(0, page)] {
+    for (auto& x : state_.devices)
+      if (x.who->row_updates && x.cursors_loaded && state_.listed_tenant(*x.who) == tenant)
+        state_.out->answer(x.who->session, 0, bytes);
+  });
+}
+
+} // namespace parley::core

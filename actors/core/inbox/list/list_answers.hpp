@@ -1,0 +1,69 @@
+#pragma once
+
+#include "actors/core/base/rate_limit.hpp"
+#include "actors/core/inbox/list/conversation_rests.hpp"
+#include "actors/core/inbox/list/list_changes.hpp"
+#include "actors/core/inbox/list/list_selection.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
+
+#include <functional>
+#include <set>
+
+namespace parley::core {
+
+/// Answers the requests about a user's whole list, and pushes changed rows to the devices that have
+/// asked for them.
+class list_answers {
+public:
+  list_answers(inbox_state& state, inbox_io& io, conversation_heads& heads, list_store& store,
+               unread_counter& counter, conversation_rests& rests, pushes& push)
+      : state_(state), io_(io), heads_(heads), store_(store), counter_(counter), rests_(rests),
+        pushes_(push) {
+    // nop
+  }
+
+  void decide(const waiting_request& x, const wire::list_conversations& body);
+  void decide(const waiting_request& x, const wire::search_all& body);
+  void decide(const waiting_request& x, const wire::unread_threads& body);
+  void decide(const waiting_request& x, const wire::list_scheduled& body);
+  void decide(const waiting_request& x, const wire::query_rooms& body);
+
+  /// Refuses a request across conversations that comes too fast.
+  bool admits_wide(const waiting_request& x);
+
+  /// Calls `then` once the active conversations are current and counted.
+  void when_current(const waiting_request& x, std::function<void()> then);
+
+  /// The counts or the preview of a conversation may have changed.
+  void push_soon(conversation_id id);
+
+  void tick();
+  std::chrono::microseconds deadline() const noexcept {
+    return is_pushing_ ? never : push_at_;
+  }
+
+private:
+  void prepare(bool asks_rooms, const std::function<void(bool)>& then);
+  void probe(const waiting_request& x, std::string_view page);
+  void show_list(const waiting_request& x);
+  void show_changes(const waiting_request& x);
+  void answer(const waiting_request& x, const list_selection& found,
+              const std::shared_ptr<const list_changes>& changes);
+  void add_totals(const list_selection& found, bool of_shown, wire::conversations_page& to) const;
+  void push_rows(const std::vector<conversation_id>& which, std::vector<uint64_t> tenants);
+  void push_page(uint64_t tenant, const wire::conversations_page& page);
+
+  inbox_state& state_;
+  inbox_io& io_;
+  conversation_heads& heads_;
+  list_store& store_;
+  unread_counter& counter_;
+  conversation_rests& rests_;
+  pushes& pushes_;
+  rate_limit wide_rate_;
+  std::set<conversation_id> to_push_;
+  std::chrono::microseconds push_at_ = never;
+  bool is_pushing_ = false;
+};
+
+} // namespace parley::core
