@@ -4,7 +4,7 @@ import re
 import textwrap
 
 from .api import BYTES, NOTICE, Api, Field, Record, Route, Schema, Union, UnsupportedError, name_of
-from .released_order import position
+from .released_order import position, released_count
 
 PLAIN = {"string": "String", "integer": "Long", "number": "Double", "boolean": "Boolean"}
 # The results that are no JSON, and what makes them of the answer's bytes.
@@ -122,11 +122,23 @@ def _record(api: Api, record: Record) -> str:
     has_overloads = is_input and not all(x.required for x in record.fields)
     lines = [*_doc(record.text), "@Serializable",
              f"data class {record.name}{' @JvmOverloads constructor' * has_overloads}("]
-    for x in sorted(record.fields, key=lambda x: position(record.name, _camel(x.name))):
+    fields = sorted(record.fields, key=lambda x: position(record.name, _camel(x.name)))
+    for x in fields:
         renamed = f'@SerialName("{x.name}") ' * (_camel(x.name).strip("`") != x.name)
         modifiers = "override " * (x.name in inherited) + ("var" if is_input else "val")
         lines += [*_field_doc(api, x), f"    {renamed}{modifiers} {_declaration(api, x)},"]
-    return "\n".join([*lines, ")" + "".join(f" : {x.name}" for x in unions)])
+    lines.append(")" + "".join(f" : {x.name}" for x in unions))
+    if not has_overloads and 0 < released_count(record.name) < len(fields):
+        lines[-1] += " {"
+        lines += [*_released_constructor(api, fields, released_count(record.name)), "}"]
+    return "\n".join(lines)
+
+
+def _released_constructor(api: Api, fields: list[Field], count: int) -> list[str]:
+    values = [*(_camel(x.name) for x in fields[:count]), *["null"] * (len(fields) - count)]
+    return ["    /** The constructor of the last release, for Java. */", "    constructor(",
+            *(f"        {_declaration(api, x, '')}," for x in fields[:count]),
+            "    ) : this(", *(f"        {x}," for x in values), "    )"]
 
 
 def _union(api: Api, union: Union) -> str:

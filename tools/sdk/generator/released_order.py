@@ -20,6 +20,11 @@ def position(owner: str, parameter: str) -> int:
     return names.index(parameter) if parameter in names else len(names)
 
 
+def released_count(owner: str) -> int:
+    """Returns how many parameters the last release had, or 0 if it lacked the class or call."""
+    return len(_released().get(owner, []))
+
+
 def record(source: str) -> None:
     """Takes the order in generated Kotlin as the released one."""
     code = re.sub(r"(?s)/\*.*?\*/", "", source)

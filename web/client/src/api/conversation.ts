@@ -57,7 +57,7 @@ export type FilesOptions = FileHandling & Omit<Content, "file" | "attachments" |
 
 const toContent = (what: string | Content): Content => typeof what === "string" ? { text: what } : what;
 
-const countsAsReading = (x: Message) => x.type !== "event" && !x.aside && !x.apart;
+const countsAsReading = (x: Message) => x.type !== "event" && !x.aside && !x.apart && !x.keeps_unread;
 
 export class Conversation extends Emitter<ConversationEvents> {
   /** @internal The row that the node has given. */

@@ -288,6 +288,11 @@ export type EditMessageBody = {
   poll?: PollInput;
   /** The reply also stands in the timeline of a room whose type keeps threads apart. */
   also_in_room?: boolean;
+  /**
+   * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it, writing
+   * marks the whole conversation as read. It needs the feature `exact_list`.
+   */
+  unseen_from?: number;
 };
 
 /** Joins a room by a link, or shows the room to which the link leads. */
@@ -715,6 +720,11 @@ export type SendMessageBody = {
   poll?: PollInput;
   /** The reply also stands in the timeline of a room whose type keeps threads apart. */
   also_in_room?: boolean;
+  /**
+   * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it, writing
+   * marks the whole conversation as read. It needs the feature `exact_list`.
+   */
+  unseen_from?: number;
 };
 
 /** Sends a small event to the members who are online, without storing it. */
@@ -957,10 +967,17 @@ export type ListMessagesQuery = {
   with?: string[];
   /** The page has only the replies in the thread whose root has this seq, and at most 64 of them. */
   thread?: number;
+  /**
+   * The page has only the messages and events of the timeline, with the reader's own reactions. The records of edits,
+   * reactions and recalls are left out. It needs the feature `exact_list`.
+   */
+  folded?: boolean;
 };
 
 export type RemoveMessageQuery = {
   for?: RemovalScope;
+  /** For a recall: the first seq that the user had not seen. Messages from there on stay unread. */
+  unseen_from?: number;
 };
 
 export type ListReadersQuery = {
@@ -973,6 +990,11 @@ export type ListReadersQuery = {
 export type AddReactionQuery = {
   /** The reaction, which is an emoji or a word. */
   reaction: string;
+  /**
+   * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it, writing
+   * marks the whole conversation as read. It needs the feature `exact_list`.
+   */
+  unseen_from?: number;
 };
 
 export type ListReactionsQuery = {
@@ -985,6 +1007,11 @@ export type ListReactionsQuery = {
 export type RemoveReactionQuery = {
   /** The reaction, which is an emoji or a word. */
   reaction: string;
+  /**
+   * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it, writing
+   * marks the whole conversation as read. It needs the feature `exact_list`.
+   */
+  unseen_from?: number;
 };
 
 export type ListThreadsQuery = {
@@ -1035,6 +1062,10 @@ export type ListConversationsQuery = {
   tags?: string[];
   /** The page has only conversations whose title contains each of these words, whatever their case and accents. */
   title?: string;
+  /** The list leaves out rooms that the user is no longer in. It needs the feature `exact_list`. */
+  current?: boolean;
+  /** Each row includes its `preview`. It needs the feature `exact_list`. */
+  previews?: boolean;
 };
 
 export type SearchMessagesQuery = {

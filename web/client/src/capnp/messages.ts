@@ -102,6 +102,7 @@ function body(x: Message, out: Output): object {
     ...content(x.revised.content, x, out), edited: optional(edited), ...replies && { replies, last_reply },
     reactions: optional(reactions) && Object.fromEntries(reactions.map(({ what, count }) => [what, count])),
     reaction_records: optional(records) && Object.fromEntries(records),
+    own_reactions: optional(reactions.filter(y => y.own).map(y => y.what)),
     annotations: optional(annotations)?.map(y =>
       ({ ...out.struct(Annotation, y), ...y.picture && { picture_url: out.links?.picture(x.conversation, x.seq) } })),
     tally: optional(tally.counts) && out.struct(Tally, tally),

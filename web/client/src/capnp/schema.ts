@@ -357,18 +357,19 @@ export const ClientFrame_ContactsRequest_Which = { names: [
 export interface ClientFrame_ConversationsRequest {
   after: Id; limit: number; which: ClientFrame_ConversationsRequest_Which; active: bigint; pinned: boolean;
   with: string[]; tag: string; unread: boolean; with_cursor: boolean; changed_since: string; tags: string[];
-  title: string;
+  title: string; current: boolean; previews: boolean;
 }
 export const ClientFrame_ConversationsRequest: Struct<ClientFrame_ConversationsRequest> =
   struct(2, 6, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0], ["which", ClientFrame_ConversationsRequest_Which, 2],
     ["active", "BigInt64", 1], ["pinned", "Bool", 48], ["with", { list: "Text" }, 1], ["tag", "Text", 2],
     ["unread", "Bool", 49], ["with_cursor", "Bool", 50], ["changed_since", "Text", 3], ["tags", { list: "Text" }, 4],
-    ["title", "Text", 5],
+    ["title", "Text", 5], ["current", "Bool", 51], ["previews", "Bool", 52],
   ], {
     $: { shape: "ListPlace" }, after: { json: "" }, which: { json: "" }, active: { json: "" }, pinned: { json: "" },
     with: { optional: true }, tag: { optional: true }, unread: { optional: true }, with_cursor: { optional: true },
-    changed_since: { optional: true }, tags: { optional: true }, title: { optional: true },
+    changed_since: { optional: true }, tags: { optional: true }, title: { optional: true }, current: { optional: true },
+    previews: { optional: true },
   });
 
 export type ClientFrame_ConversationsRequest_Which =
@@ -559,16 +560,16 @@ export const ClientFrame_Hide: Struct<ClientFrame_Hide> =
 
 export interface ClientFrame_HistoryRequest {
   conversation: Id; from: bigint; to: bigint; limit: number; back: boolean; since: bigint; until: bigint;
-  shared: boolean; with: string[]; thread: bigint; pinned: boolean;
+  shared: boolean; with: string[]; thread: bigint; pinned: boolean; folded: boolean;
 }
 export const ClientFrame_HistoryRequest: Struct<ClientFrame_HistoryRequest> =
   struct(6, 2, 0, () => [
     ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1], ["limit", "Uint32", 4],
     ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4], ["shared", "Bool", 161],
-    ["with", { list: "Text" }, 1], ["thread", "BigUint64", 5], ["pinned", "Bool", 162],
+    ["with", { list: "Text" }, 1], ["thread", "BigUint64", 5], ["pinned", "Bool", 162], ["folded", "Bool", 163],
   ], {
     until: { form: "end_time" }, shared: { optional: true }, with: { optional: true }, thread: { optional: true },
-    pinned: { optional: true },
+    pinned: { optional: true }, folded: { optional: true },
   });
 
 export interface ClientFrame_ImportAccount {
@@ -702,15 +703,18 @@ export const ClientFrame_LinksRequest: Struct<ClientFrame_LinksRequest> =
 export interface ClientFrame_Login {
   name: string; password?: string; token?: Uint8Array; resume: Cursor[]; kind: DeviceKind; label: string; jwt?: string;
   device: string; temporary: boolean; incarnation: Uint8Array; takes_ticket_key: boolean; tenant: string;
+  row_updates: boolean; max_backlog: number;
 }
 export const ClientFrame_Login: Struct<ClientFrame_Login> =
-  struct(1, 7, 0, () => [
+  struct(2, 7, 0, () => [
     ["name", "Text", 0], ["password", "Text", 1, 0], ["token", "Data", 1, 1], ["resume", { list: Cursor }, 2],
     ["kind", DeviceKind, 1], ["label", "Text", 3], ["jwt", "Text", 1, 2], ["device", "Text", 4],
     ["temporary", "Bool", 32], ["incarnation", "Data", 5], ["takes_ticket_key", "Bool", 33], ["tenant", "Text", 6],
+    ["row_updates", "Bool", 34], ["max_backlog", "Uint32", 2],
   ], {
     $: { shape: "Credentials" }, resume: { json: "" }, device: { optional: true }, temporary: { optional: true },
     incarnation: { optional: true }, takes_ticket_key: { json: "" }, tenant: { optional: true },
+    row_updates: { optional: true }, max_backlog: { optional: true },
   });
 
 export interface ClientFrame_MemberChange {
@@ -968,13 +972,15 @@ export const ClientFrame_Report_Secret: Struct<ClientFrame_Report_Secret> =
   });
 
 export interface ClientFrame_Revise {
-  conversation: Id; counter: bigint; previous: bigint; what: Revision;
+  conversation: Id; counter: bigint; previous: bigint; what: Revision; unseen_from: bigint;
 }
 export const ClientFrame_Revise: Struct<ClientFrame_Revise> =
-  struct(2, 2, 0, () => [
+  struct(3, 2, 0, () => [
     ["conversation", Id, 0], ["counter", "BigUint64", 0], ["previous", "BigUint64", 1], ["what", Revision, 1],
+    ["unseen_from", "BigUint64", 2],
   ], {
     $: { shape: "Change" }, counter: { form: "own_counter" }, previous: { form: "decimal" }, what: { json: "" },
+    unseen_from: { optional: true },
   });
 
 export interface ClientFrame_Revoke {
@@ -1055,15 +1061,15 @@ export const ClientFrame_SearchRequest: Struct<ClientFrame_SearchRequest> =
   });
 
 export interface ClientFrame_Send {
-  to: ClientFrame_Send_to; counter: bigint; previous: bigint; content: Content;
+  to: ClientFrame_Send_to; counter: bigint; previous: bigint; content: Content; unseen_from: bigint;
 }
 export const ClientFrame_Send: Struct<ClientFrame_Send> =
-  struct(3, 2, 0, () => [
+  struct(4, 2, 0, () => [
     ["to", { group: ClientFrame_Send_to }, 0], ["counter", "BigUint64", 1], ["previous", "BigUint64", 2],
-    ["content", Content, 1],
+    ["content", Content, 1], ["unseen_from", "BigUint64", 3],
   ], {
     $: { shape: "Addressee" }, to: { json: "" }, counter: { form: "own_counter" }, previous: { form: "decimal" },
-    content: { flat: true },
+    content: { flat: true }, unseen_from: { optional: true },
   });
 
 export interface ClientFrame_SendSignal {
@@ -1080,7 +1086,7 @@ export interface ClientFrame_Send_to {
   conversation?: Id; user?: string;
 }
 export const ClientFrame_Send_to: Struct<ClientFrame_Send_to> =
-  struct(3, 2, 0, () => [
+  struct(4, 2, 0, () => [
     ["conversation", Id, 0, 0], ["user", "Text", 0, 1],
   ]);
 
@@ -1569,17 +1575,17 @@ export const MemberState_Stay: Struct<MemberState_Stay> =
 export interface Message {
   conversation: Id; seq: bigint; ordinal: bigint; time: bigint; sender: Id; sender_name: string; device: bigint;
   counter: bigint; content?: Content; event?: Event; revision?: Revision; revised?: Revised; tombstone?: Tombstone;
-  aside: number; apart: boolean;
+  aside: number; apart: boolean; keeps_unread: boolean;
 }
 export const Message: Struct<Message> =
   struct(6, 4, 20, () => [
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["ordinal", "BigUint64", 1], ["time", "BigInt64", 2],
     ["sender", Id, 1], ["sender_name", "Text", 2], ["device", "BigUint64", 3], ["counter", "BigUint64", 4],
     ["content", Content, 3, 0], ["event", Event, 3, 1], ["revision", Revision, 3, 2], ["revised", Revised, 3, 3],
-    ["tombstone", Tombstone, 3, 4], ["aside", "Uint32", 11], ["apart", "Bool", 336],
+    ["tombstone", Tombstone, 3, 4], ["aside", "Uint32", 11], ["apart", "Bool", 336], ["keeps_unread", "Bool", 337],
   ], {
     $: { shape: "MessageBody" }, sender: { json: "sender_id" }, sender_name: { json: "sender" }, device: { json: "" },
-    counter: { json: "" }, aside: { optional: true }, apart: { optional: true },
+    counter: { json: "" }, aside: { optional: true }, apart: { optional: true }, keeps_unread: { optional: true },
   });
 
 export type Notify =
@@ -1613,11 +1619,11 @@ export const QuietHours: Struct<QuietHours> =
   });
 
 export interface Reaction {
-  what: string; count: number; record: bigint;
+  what: string; count: number; record: bigint; own: boolean;
 }
 export const Reaction: Struct<Reaction> =
   struct(2, 1, 0, () => [
-    ["what", "Text", 0], ["count", "Uint32", 0], ["record", "BigUint64", 1],
+    ["what", "Text", 0], ["count", "Uint32", 0], ["record", "BigUint64", 1], ["own", "Bool", 32],
   ]);
 
 export type Reason =
@@ -1921,21 +1927,25 @@ export interface ServerFrame_Conversation {
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
   muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
   member_data: string; sealed: boolean; unread_from: bigint; notify: Notify; revised: boolean; picture: bigint;
+  preview: Uint8Array; revised_seqs: bigint[]; kept_from: bigint; skipped: boolean;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
-  struct(12, 6, 0, () => [
+  struct(13, 8, 0, () => [
     ["id", Id, 0], ["kind", ServerFrame_Conversation_Kind, 0], ["title", "Text", 1], ["head", "BigUint64", 1],
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
     ["muted_until", "BigInt64", 7], ["hidden", "Bool", 17], ["trimmed", "Bool", 18], ["next", "BigUint64", 8],
     ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5], ["sealed", "Bool", 19],
     ["unread_from", "BigUint64", 9], ["notify", Notify, 40], ["revised", "Bool", 20], ["picture", "BigUint64", 11],
+    ["preview", "Data", 6], ["revised_seqs", { list: "BigUint64" }, 7], ["kept_from", "BigUint64", 12],
+    ["skipped", "Bool", 21],
   ], {
     $: { shape: "PictureAddress" }, id: { json: "conversation" }, last: { optional: true, form: "message" },
     muted_until: { form: "end_of_mute" }, trimmed: { optional: true }, next: { optional: true },
     tags: { optional: true }, data: { optional: true, form: "json" }, member_data: { optional: true, form: "json" },
     sealed: { optional: true }, unread_from: { optional: true }, notify: { optional: true },
-    revised: { optional: true }, picture: { optional: true },
+    revised: { optional: true }, picture: { optional: true }, preview: { optional: true, form: "message" },
+    revised_seqs: { optional: true }, kept_from: { optional: true }, skipped: { optional: true },
   });
 
 export type ServerFrame_Conversation_Kind =

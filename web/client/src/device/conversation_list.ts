@@ -118,7 +118,7 @@ export class ConversationList {
     }
     const row = { ...this.#rows.get(id)! };
     const own = message.sender === this.#user;
-    const written = message.type === "message" || message.type === "revision";
+    const written = (message.type === "message" || message.type === "revision") && !(own && message.keeps_unread);
     if (message.type === "revision")
       row.last &&= revised(row.last, message);
     else if (seq > (row.last?.seq ?? 0) && !(row.last && isSilent(message)))
@@ -134,7 +134,7 @@ export class ConversationList {
       if (own && written && !apart) {
         row.read = seq;
         row.unread = row.mentions = 0;
-      } else if (message.type === "message" && !apart && seq > row.read) {
+      } else if (message.type === "message" && written && !apart && seq > row.read) {
         ++row.unread;
         if (message.mention_all || message.mentions?.includes(this.#user)) {
           ++row.mentions;

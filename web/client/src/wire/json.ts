@@ -928,8 +928,8 @@ export type ContentMessage = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -946,6 +946,11 @@ export type ContentMessage = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   type: "message";
   /**
@@ -1012,6 +1017,8 @@ export type ContentMessage = {
   annotations?: Annotation[];
   /** The state of its poll, once somebody has voted or ended it. Only history has this field. */
   tally?: Tally;
+  /** The reader's own reactions. Only folded history has this field. */
+  own_reactions?: string[];
 };
 
 /** A conversation in the user's list. */
@@ -1067,6 +1074,17 @@ export type Conversation = {
   revised?: boolean;
   /** The seq by which `get_file` gets the room's picture. It changes with the picture. */
   picture?: number;
+  /**
+   * The last message that the user can see, with its last edit and without reactions, if the request asked for it. In
+   * Cap'n Proto it is a framed ServerFrame.
+   */
+  preview?: Message;
+  /** With `revised`: no other messages have changed. Without this list, any message may have. */
+  revised_seqs?: number[];
+  /** Retention has deleted the messages before this seq. Only the rows of a page have this field. */
+  kept_from?: number;
+  /** The node skips the records before `next` because of `max_backlog`. Only a push has this field. */
+  skipped?: boolean;
   /** The address at which the node serves the picture. */
   picture_url?: string;
 };
@@ -1218,6 +1236,10 @@ export type ConversationsRequest = {
   tags?: string[];
   /** The page has only conversations whose title contains each of these words, whatever their case and accents. */
   title?: string;
+  /** The list leaves out rooms that the user is no longer in. It needs the feature `exact_list`. */
+  current?: boolean;
+  /** Each row includes its `preview`. It needs the feature `exact_list`. */
+  previews?: boolean;
   /** The list to read. The default is `shown`. */
   which?: ConversationList;
   /** The `next` of the previous answer. Leave it out to get the first page. */
@@ -1597,8 +1619,8 @@ export type EventMessage = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -1615,6 +1637,11 @@ export type EventMessage = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   type: "event";
   event_kind: EventKind;
@@ -2074,6 +2101,11 @@ export type HistoryRequest = {
   thread?: number;
   /** The page has only pinned messages. */
   pinned?: boolean;
+  /**
+   * The page has only the messages and events of the timeline, with the reader's own reactions. The records of edits,
+   * reactions and recalls are left out. It needs the feature `exact_list`.
+   */
+  folded?: boolean;
 };
 
 /** The id of a user or a conversation: 32 hexadecimal digits. */
@@ -2486,6 +2518,16 @@ export type LoginRequest = {
   incarnation?: Bytes;
   /** The tenant in which a service of no tenant works. Over HTTP it is the header Parley-Tenant. */
   tenant?: string;
+  /**
+   * The node pushes `conversations` with the rows whose counts or preview have changed by anything but a new message,
+   * and with the totals. It needs the feature `exact_list`.
+   */
+  row_updates?: boolean;
+  /**
+   * Where the device is more than this many records behind, the node pushes only the last one. With 0 it pushes all. It
+   * needs the feature `exact_list`.
+   */
+  max_backlog?: number;
   /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
   /** The token of the device, or a short token. */
@@ -2822,8 +2864,8 @@ export type MessageData = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -2840,6 +2882,11 @@ export type MessageData = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -3425,6 +3472,16 @@ export type QuietLoginRequest = {
   incarnation?: Bytes;
   /** The tenant in which a service of no tenant works. Over HTTP it is the header Parley-Tenant. */
   tenant?: string;
+  /**
+   * The node pushes `conversations` with the rows whose counts or preview have changed by anything but a new message,
+   * and with the totals. It needs the feature `exact_list`.
+   */
+  row_updates?: boolean;
+  /**
+   * Where the device is more than this many records behind, the node pushes only the last one. With 0 it pushes all. It
+   * needs the feature `exact_list`.
+   */
+  max_backlog?: number;
   /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
   /** The token of the device, or a short token. */
@@ -3535,8 +3592,8 @@ export type RecallData = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -3553,6 +3610,11 @@ export type RecallData = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -3771,6 +3833,11 @@ export type ReviseRequest = {
   counter?: CounterInput;
   /** The counter of the previous message or change if that one may still be on its way, and otherwise 0. */
   previous?: CounterInput;
+  /**
+   * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it, writing
+   * marks the whole conversation as read. It needs the feature `exact_list`.
+   */
+  unseen_from?: number;
   /** The seq of the message to change. */
   target: number;
   change: RevisionKind;
@@ -3835,8 +3902,8 @@ export type RevisionData = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -3853,6 +3920,11 @@ export type RevisionData = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -3947,8 +4019,8 @@ export type RevisionMessage = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -3965,6 +4037,11 @@ export type RevisionMessage = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   type: "revision";
   /** The seq of the message that is changed. */
@@ -4135,8 +4212,8 @@ export type RoomData = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -4153,6 +4230,11 @@ export type RoomData = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   /** The type of the entry, as in history: message, revision, tombstone or event. */
   type: string;
@@ -4579,6 +4661,11 @@ export type SendRequest = {
   poll?: PollInput;
   /** The reply also stands in the timeline of a room whose type keeps threads apart. */
   also_in_room?: boolean;
+  /**
+   * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it, writing
+   * marks the whole conversation as read. It needs the feature `exact_list`.
+   */
+  unseen_from?: number;
   /**
    * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
    */
@@ -5080,8 +5167,8 @@ export type TombstoneMessage = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -5098,6 +5185,11 @@ export type TombstoneMessage = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   type: "tombstone";
   why: TombstoneWhy;
@@ -5157,8 +5249,8 @@ export type UnknownMessage = {
   seq: number;
   /**
    * The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-   * message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-   * erased.
+   * message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+   * deleted, and without the user's own.
    */
   ordinal: number;
   /** The time at which the node stored the message. */
@@ -5175,6 +5267,11 @@ export type UnknownMessage = {
    * The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as read.
    */
   apart?: boolean;
+  /**
+   * The record does not mark the conversation as read for its sender, who had not seen all messages before it. It is
+   * not unread for the sender either.
+   */
+  keeps_unread?: boolean;
   client_id?: ClientId;
   type: "unknown";
 };

@@ -234,6 +234,8 @@ class ConversationList extends Live {
       switch (message) {
         case Message(apart: true):
           if (row.hidden) _doubt(id, seq);
+        case Message(keepsUnread: true) when message.sender == session.me.user:
+          _doubt(id, seq);
         case ContentMessage() || RevisionMessage() when message.sender == session.me.user:
           row = row._written(seq);
         case ContentMessage():

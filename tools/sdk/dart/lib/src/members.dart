@@ -50,7 +50,8 @@ class Members extends Live {
     if (frame.message ?? frame.live case final ContentMessage x when x.conversation == _id) {
       _typingUntil.remove(x.senderId);
       // Writing counts as reading.
-      if (x.apart != true && _names.containsKey(x.senderId)) _raise(x.senderId, x.seq, x.seq);
+      final reads = x.apart != true && x.keepsUnread != true;
+      if (reads && _names.containsKey(x.senderId)) _raise(x.senderId, x.seq, x.seq);
     }
   }
 

@@ -103,7 +103,7 @@ class ConversationList(Live[Conversation]):
         if message.apart:
             if row.hidden:
                 self._doubt(key, seq)
-        elif not isinstance(message, ContentMessage | RevisionMessage):
+        elif message.keeps_unread or not isinstance(message, ContentMessage | RevisionMessage):
             self._doubt(key, seq)
         elif message.sender == self._session.identity.user:
             row.read, row.unread, row.mentions = seq, 0, 0

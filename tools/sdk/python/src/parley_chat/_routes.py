@@ -723,6 +723,7 @@ class Routes(Transport):
         push: models.PushTextInput | None = None,
         poll: models.PollInput | None = None,
         also_in_room: bool | None = None,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Sends a message, and answers once it is durable.
@@ -749,6 +750,9 @@ class Routes(Transport):
         of up to 256 bytes.
         :param also_in_room: The reply also stands in the timeline of a room whose type keeps
         threads apart.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
@@ -782,6 +786,7 @@ class Routes(Transport):
                 "push": push,
                 "poll": poll,
                 "also_in_room": also_in_room,
+                "unseen_from": unseen_from,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -800,6 +805,7 @@ class Routes(Transport):
         shared: bool | None = None,
         with_: list[str] | None = None,
         thread: int | None = None,
+        folded: bool | None = None,
     ) -> models.MessagesPage:
         """Reads a range of messages, by default the last 50.
 
@@ -817,6 +823,9 @@ class Routes(Transport):
         whom it names. With `data`, the profiles include the users' data.
         :param thread: The page has only the replies in the thread whose root has this seq, and
         at most 64 of them.
+        :param folded: The page has only the messages and events of the timeline, with the
+        reader's own reactions. The records of edits, reactions and recalls are left out. It
+        needs the feature `exact_list`.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages",
@@ -833,6 +842,7 @@ class Routes(Transport):
                 "shared": shared,
                 "with": with_,
                 "thread": thread,
+                "folded": folded,
             },
         ))
         answer: models.MessagesPage = parse(models.MessagesPage, raw)
@@ -931,6 +941,7 @@ class Routes(Transport):
         push: models.PushTextInput | None = None,
         poll: models.PollInput | None = None,
         also_in_room: bool | None = None,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Edits a message of yours.
@@ -957,6 +968,9 @@ class Routes(Transport):
         of up to 256 bytes.
         :param also_in_room: The reply also stands in the timeline of a room whose type keeps
         threads apart.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
@@ -992,6 +1006,7 @@ class Routes(Transport):
                 "push": push,
                 "poll": poll,
                 "also_in_room": also_in_room,
+                "unseen_from": unseen_from,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -1003,6 +1018,7 @@ class Routes(Transport):
         seq: int,
         *,
         for_: models.RemovalScope | None = None,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> None:
         """Recalls a message for all, or with for=me hides it from you.
@@ -1010,6 +1026,8 @@ class Routes(Transport):
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
+        :param unseen_from: For a recall: the first seq that the user had not seen. Messages from
+        there on stay unread.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -1021,6 +1039,7 @@ class Routes(Transport):
             },
             query={
                 "for": for_,
+                "unseen_from": unseen_from,
             },
             header={
                 "Idempotency-Key": idempotency_key,
@@ -1108,6 +1127,7 @@ class Routes(Transport):
         seq: int,
         *,
         reaction: str,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> None:
         """Reacts to a message.
@@ -1116,6 +1136,9 @@ class Routes(Transport):
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -1127,6 +1150,7 @@ class Routes(Transport):
             },
             query={
                 "reaction": reaction,
+                "unseen_from": unseen_from,
             },
             header={
                 "Idempotency-Key": idempotency_key,
@@ -1169,6 +1193,7 @@ class Routes(Transport):
         seq: int,
         *,
         reaction: str,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> None:
         """Takes a reaction back.
@@ -1177,6 +1202,9 @@ class Routes(Transport):
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -1188,6 +1216,7 @@ class Routes(Transport):
             },
             query={
                 "reaction": reaction,
+                "unseen_from": unseen_from,
             },
             header={
                 "Idempotency-Key": idempotency_key,
@@ -1330,6 +1359,8 @@ class Routes(Transport):
         changed_since: str | None = None,
         tags: list[str] | None = None,
         title: str | None = None,
+        current: bool | None = None,
+        previews: bool | None = None,
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
@@ -1351,6 +1382,9 @@ class Routes(Transport):
         :param tags: The page has only rooms that have all of these tags.
         :param title: The page has only conversations whose title contains each of these words,
         whatever their case and accents.
+        :param current: The list leaves out rooms that the user is no longer in. It needs the
+        feature `exact_list`.
+        :param previews: Each row includes its `preview`. It needs the feature `exact_list`.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations",
@@ -1365,6 +1399,8 @@ class Routes(Transport):
                 "changed_since": changed_since,
                 "tags": tags,
                 "title": title,
+                "current": current,
+                "previews": previews,
             },
         ))
         answer: models.ConversationsPage = parse(models.ConversationsPage, raw)
@@ -4266,6 +4302,7 @@ class AsyncRoutes(AsyncTransport):
         push: models.PushTextInput | None = None,
         poll: models.PollInput | None = None,
         also_in_room: bool | None = None,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Sends a message, and answers once it is durable.
@@ -4292,6 +4329,9 @@ class AsyncRoutes(AsyncTransport):
         of up to 256 bytes.
         :param also_in_room: The reply also stands in the timeline of a room whose type keeps
         threads apart.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
@@ -4325,6 +4365,7 @@ class AsyncRoutes(AsyncTransport):
                 "push": push,
                 "poll": poll,
                 "also_in_room": also_in_room,
+                "unseen_from": unseen_from,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -4343,6 +4384,7 @@ class AsyncRoutes(AsyncTransport):
         shared: bool | None = None,
         with_: list[str] | None = None,
         thread: int | None = None,
+        folded: bool | None = None,
     ) -> models.MessagesPage:
         """Reads a range of messages, by default the last 50.
 
@@ -4360,6 +4402,9 @@ class AsyncRoutes(AsyncTransport):
         whom it names. With `data`, the profiles include the users' data.
         :param thread: The page has only the replies in the thread whose root has this seq, and
         at most 64 of them.
+        :param folded: The page has only the messages and events of the timeline, with the
+        reader's own reactions. The records of edits, reactions and recalls are left out. It
+        needs the feature `exact_list`.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages",
@@ -4376,6 +4421,7 @@ class AsyncRoutes(AsyncTransport):
                 "shared": shared,
                 "with": with_,
                 "thread": thread,
+                "folded": folded,
             },
         ))
         answer: models.MessagesPage = parse(models.MessagesPage, raw)
@@ -4474,6 +4520,7 @@ class AsyncRoutes(AsyncTransport):
         push: models.PushTextInput | None = None,
         poll: models.PollInput | None = None,
         also_in_room: bool | None = None,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> models.Sent:
         """Edits a message of yours.
@@ -4500,6 +4547,9 @@ class AsyncRoutes(AsyncTransport):
         of up to 256 bytes.
         :param also_in_room: The reply also stands in the timeline of a room whose type keeps
         threads apart.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
@@ -4535,6 +4585,7 @@ class AsyncRoutes(AsyncTransport):
                 "push": push,
                 "poll": poll,
                 "also_in_room": also_in_room,
+                "unseen_from": unseen_from,
             },
         ))
         answer: models.Sent = parse(models.Sent, raw)
@@ -4546,6 +4597,7 @@ class AsyncRoutes(AsyncTransport):
         seq: int,
         *,
         for_: models.RemovalScope | None = None,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> None:
         """Recalls a message for all, or with for=me hides it from you.
@@ -4553,6 +4605,8 @@ class AsyncRoutes(AsyncTransport):
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
+        :param unseen_from: For a recall: the first seq that the user had not seen. Messages from
+        there on stay unread.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -4564,6 +4618,7 @@ class AsyncRoutes(AsyncTransport):
             },
             query={
                 "for": for_,
+                "unseen_from": unseen_from,
             },
             header={
                 "Idempotency-Key": idempotency_key,
@@ -4651,6 +4706,7 @@ class AsyncRoutes(AsyncTransport):
         seq: int,
         *,
         reaction: str,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> None:
         """Reacts to a message.
@@ -4659,6 +4715,9 @@ class AsyncRoutes(AsyncTransport):
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -4670,6 +4729,7 @@ class AsyncRoutes(AsyncTransport):
             },
             query={
                 "reaction": reaction,
+                "unseen_from": unseen_from,
             },
             header={
                 "Idempotency-Key": idempotency_key,
@@ -4712,6 +4772,7 @@ class AsyncRoutes(AsyncTransport):
         seq: int,
         *,
         reaction: str,
+        unseen_from: int | None = None,
         idempotency_key: str | None = None,
     ) -> None:
         """Takes a reaction back.
@@ -4720,6 +4781,9 @@ class AsyncRoutes(AsyncTransport):
         keys may also write key:KEY or id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
+        :param unseen_from: The first seq that the author had not seen when writing. Messages
+        from there on stay unread. Without it, writing marks the whole conversation as read. It
+        needs the feature `exact_list`.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -4731,6 +4795,7 @@ class AsyncRoutes(AsyncTransport):
             },
             query={
                 "reaction": reaction,
+                "unseen_from": unseen_from,
             },
             header={
                 "Idempotency-Key": idempotency_key,
@@ -4873,6 +4938,8 @@ class AsyncRoutes(AsyncTransport):
         changed_since: str | None = None,
         tags: list[str] | None = None,
         title: str | None = None,
+        current: bool | None = None,
+        previews: bool | None = None,
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
@@ -4894,6 +4961,9 @@ class AsyncRoutes(AsyncTransport):
         :param tags: The page has only rooms that have all of these tags.
         :param title: The page has only conversations whose title contains each of these words,
         whatever their case and accents.
+        :param current: The list leaves out rooms that the user is no longer in. It needs the
+        feature `exact_list`.
+        :param previews: Each row includes its `preview`. It needs the feature `exact_list`.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations",
@@ -4908,6 +4978,8 @@ class AsyncRoutes(AsyncTransport):
                 "changed_since": changed_since,
                 "tags": tags,
                 "title": title,
+                "current": current,
+                "previews": previews,
             },
         ))
         answer: models.ConversationsPage = parse(models.ConversationsPage, raw)

@@ -698,7 +698,7 @@ class ContentMessage(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -711,6 +711,9 @@ class ContentMessage(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     text: str | None = None
     """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
@@ -773,6 +776,8 @@ class ContentMessage(Model):
     """The data that backends have added to the message. Only history has this field."""
     tally: Tally | None = None
     """The state of its poll, once somebody has voted or ended it. Only history has this field."""
+    own_reactions: list[str] | None = None
+    """The reader's own reactions. Only folded history has this field."""
 
 
 class Conversation(Model):
@@ -824,6 +829,17 @@ class Conversation(Model):
     """Messages were edited, reacted to, erased or hidden since the cursor in `changed_since`."""
     picture: int | None = None
     """The seq by which `get_file` gets the room's picture. It changes with the picture."""
+    preview: Message | None = None
+    """The last message that the user can see, with its last edit and without reactions, if the
+    request asked for it. In Cap'n Proto it is a framed ServerFrame."""
+    revised_seqs: list[int] | None = None
+    """With `revised`: no other messages have changed. Without this list, any message may have."""
+    kept_from: int | None = None
+    """Retention has deleted the messages before this seq. Only the rows of a page have this
+    field."""
+    skipped: bool | None = None
+    """The node skips the records before `next` because of `max_backlog`. Only a push has this
+    field."""
     picture_url: str | None = None
     """The address at which the node serves the picture."""
 
@@ -1128,6 +1144,10 @@ class EditMessageBody(Model):
     poll: PollInput | None = None
     also_in_room: bool | None = None
     """The reply also stands in the timeline of a room whose type keeps threads apart."""
+    unseen_from: int | None = None
+    """The first seq that the author had not seen when writing. Messages from there on stay
+    unread. Without it, writing marks the whole conversation as read. It needs the feature
+    `exact_list`."""
 
 
 class EnterByLinkBody(Model):
@@ -1164,7 +1184,7 @@ class EventMessage(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -1182,6 +1202,9 @@ class EventMessage(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     text: str | None = None
     """The new title or announcement, or the reason for a ban."""
@@ -2144,7 +2167,7 @@ class MessageData(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -2159,6 +2182,9 @@ class MessageData(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -2743,7 +2769,7 @@ class RecallData(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -2760,6 +2786,9 @@ class RecallData(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -2962,7 +2991,7 @@ class RevisionData(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -2980,6 +3009,9 @@ class RevisionData(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -3056,7 +3088,7 @@ class RevisionMessage(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -3072,6 +3104,9 @@ class RevisionMessage(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     text: str | None = None
     """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
@@ -3229,7 +3264,7 @@ class RoomData(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -3249,6 +3284,9 @@ class RoomData(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     to: str | None = None
     """The name of the other user of a direct chat, unless that user is a service."""
@@ -3580,6 +3618,10 @@ class SendMessageBody(Model):
     poll: PollInput | None = None
     also_in_room: bool | None = None
     """The reply also stands in the timeline of a room whose type keeps threads apart."""
+    unseen_from: int | None = None
+    """The first seq that the author had not seen when writing. Messages from there on stay
+    unread. Without it, writing marks the whole conversation as read. It needs the feature
+    `exact_list`."""
 
 
 class SendSignalBody(Model):
@@ -4039,7 +4081,7 @@ class TombstoneMessage(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -4053,6 +4095,9 @@ class TombstoneMessage(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
     expired: bool | None = None
     """The message disappeared at its expiry time. Nobody recalled it."""
@@ -4101,7 +4146,7 @@ class UnknownMessage(Model):
     ordinal: int
     """The number of messages up to this one, without events and changes. The unread count is the
     ordinal of the last message minus the ordinal at the read cursor, without the messages
-    between them that have disappeared or were erased."""
+    between them that were recalled, hidden or deleted, and without the user's own."""
     time: int
     """The time at which the node stored the message."""
     sender_id: str
@@ -4113,6 +4158,9 @@ class UnknownMessage(Model):
     apart: bool | None = None
     """The record belongs only to a thread. It does not raise the ordinal, and does not mark the
     conversation as read."""
+    keeps_unread: bool | None = None
+    """The record does not mark the conversation as read for its sender, who had not seen all
+    messages before it. It is not unread for the sender either."""
     client_id: ClientId | None = None
 
 

@@ -218,7 +218,7 @@ final class ConversationList: Live {
             } else if message.content == nil && message.revision == nil {
                 doubt(id, seq)
             } else if message.sender == session.me.user {
-                row = row.written(seq)
+                if message.keepsUnread == true { doubt(id, seq) } else { row = row.written(seq) }
             } else if let content = message.content {
                 if seq > row.read { row = row.with(["unread": row.unread + 1]) }
                 // The user's settings decide on these.

@@ -42,7 +42,7 @@ final class Members: Live {
         if let x = (frame.message ?? frame.live)?.content, x.conversation == id {
             typingUntil[x.senderId] = nil
             // Writing counts as reading.
-            if x.apart != true && names[x.senderId] != nil { raise(x.senderId, x.seq, x.seq) }
+            if x.apart != true && x.keepsUnread != true && names[x.senderId] != nil { raise(x.senderId, x.seq, x.seq) }
         }
     }
 

@@ -450,8 +450,8 @@ sealed class Message extends Model {
   /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
   int get seq => json['seq'] as int;
   /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the last
-  /// message minus the ordinal at the read cursor, without the messages between them that have disappeared or were
-  /// erased.
+  /// message minus the ordinal at the read cursor, without the messages between them that were recalled, hidden or
+  /// deleted, and without the user's own.
   int get ordinal => json['ordinal'] as int;
   /// The time at which the node stored the message.
   int get time => json['time'] as int;
@@ -464,6 +464,9 @@ sealed class Message extends Model {
   /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
   /// read.
   bool? get apart => json['apart'] == null ? null : json['apart'] as bool;
+  /// The record does not mark the conversation as read for its sender, who had not seen all messages before it. It
+  /// is not unread for the sender either.
+  bool? get keepsUnread => json['keeps_unread'] == null ? null : json['keeps_unread'] as bool;
   ClientId? get clientId => json['client_id'] == null ? null : ClientId.fromJson(json['client_id'] as Json);
 }
 
@@ -577,20 +580,21 @@ final class ContactsPage extends Model {
 /// A message that a person or a bot wrote.
 final class ContentMessage extends Message {
   ContentMessage({required String conversation, required int seq, required int ordinal, required int time, required
-      String senderId, required String sender, required String type, int? aside, bool? apart, ClientId? clientId,
-      String? text, FileInfo? file, Location? location, String? kind, String? body, int? replyTo, List<String>?
-      mentions, String? forwarded, bool? interrupted, Json? data, Sealed? sealed, List<FileInfo>? attachments, int?
-      thread, bool? mentionAll, int? expires, int? fallback, String? alert, List<MentionSpan>? mentionSpans, String?
-      summary, PushText? push, Poll? poll, bool? alsoInRoom, int? edited, Map<String, int>? reactions, Map<String,
-      int>? reactionRecords, int? replies, int? lastReply, List<Annotation>? annotations, Tally? tally}) :
-      super(fieldsOf({'conversation': conversation, 'seq': seq, 'ordinal': ordinal, 'time': time, 'sender_id':
-      senderId, 'sender': sender, 'type': type, 'aside': aside, 'apart': apart, 'client_id': clientId, 'text': text,
+      String senderId, required String sender, required String type, int? aside, bool? apart, bool? keepsUnread,
+      ClientId? clientId, String? text, FileInfo? file, Location? location, String? kind, String? body, int?
+      replyTo, List<String>? mentions, String? forwarded, bool? interrupted, Json? data, Sealed? sealed,
+      List<FileInfo>? attachments, int? thread, bool? mentionAll, int? expires, int? fallback, String? alert,
+      List<MentionSpan>? mentionSpans, String? summary, PushText? push, Poll? poll, bool? alsoInRoom, int? edited,
+      Map<String, int>? reactions, Map<String, int>? reactionRecords, int? replies, int? lastReply,
+      List<Annotation>? annotations, Tally? tally, List<String>? ownReactions}) : super(fieldsOf({'conversation':
+      conversation, 'seq': seq, 'ordinal': ordinal, 'time': time, 'sender_id': senderId, 'sender': sender, 'type':
+      type, 'aside': aside, 'apart': apart, 'keeps_unread': keepsUnread, 'client_id': clientId, 'text': text,
       'file': file, 'location': location, 'kind': kind, 'body': body, 'reply_to': replyTo, 'mentions': mentions,
       'forwarded': forwarded, 'interrupted': interrupted, 'data': data, 'sealed': sealed, 'attachments':
       attachments, 'thread': thread, 'mention_all': mentionAll, 'expires': expires, 'fallback': fallback, 'alert':
       alert, 'mention_spans': mentionSpans, 'summary': summary, 'push': push, 'poll': poll, 'also_in_room':
       alsoInRoom, 'edited': edited, 'reactions': reactions, 'reaction_records': reactionRecords, 'replies': replies,
-      'last_reply': lastReply, 'annotations': annotations, 'tally': tally}));
+      'last_reply': lastReply, 'annotations': annotations, 'tally': tally, 'own_reactions': ownReactions}));
   const ContentMessage.fromJson(super.json);
   /// The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
   /// `attachments` it may have none of them.
@@ -649,6 +653,8 @@ final class ContentMessage extends Message {
   List<Annotation>? get annotations => json['annotations'] == null ? null : readList(json['annotations'], (x) => Annotation.fromJson(x as Json));
   /// The state of its poll, once somebody has voted or ended it. Only history has this field.
   Tally? get tally => json['tally'] == null ? null : Tally.fromJson(json['tally'] as Json);
+  /// The reader's own reactions. Only folded history has this field.
+  List<String>? get ownReactions => json['own_reactions'] == null ? null : readList(json['own_reactions'], (x) => x as String);
 }
 
 /// A conversation in the user's list.
@@ -657,12 +663,13 @@ final class Conversation extends Model {
       required int read, required int unread, required int firstSeq, required int lastSeq, required int mentions,
       required int active, required bool pinned, required Object mutedUntil, required bool hidden, Message? last,
       bool? trimmed, int? next, List<String>? tags, Json? data, Json? memberData, bool? sealed, int? unreadFrom,
-      String? notify, bool? revised, int? picture, String? pictureUrl}) : super(fieldsOf({'conversation':
-      conversation, 'kind': kind, 'title': title, 'head': head, 'read': read, 'unread': unread, 'first_seq':
-      firstSeq, 'last_seq': lastSeq, 'mentions': mentions, 'active': active, 'pinned': pinned, 'muted_until':
-      mutedUntil, 'hidden': hidden, 'last': last, 'trimmed': trimmed, 'next': next, 'tags': tags, 'data': data,
-      'member_data': memberData, 'sealed': sealed, 'unread_from': unreadFrom, 'notify': notify, 'revised': revised,
-      'picture': picture, 'picture_url': pictureUrl}));
+      String? notify, bool? revised, int? picture, Message? preview, List<int>? revisedSeqs, int? keptFrom, bool?
+      skipped, String? pictureUrl}) : super(fieldsOf({'conversation': conversation, 'kind': kind, 'title': title,
+      'head': head, 'read': read, 'unread': unread, 'first_seq': firstSeq, 'last_seq': lastSeq, 'mentions':
+      mentions, 'active': active, 'pinned': pinned, 'muted_until': mutedUntil, 'hidden': hidden, 'last': last,
+      'trimmed': trimmed, 'next': next, 'tags': tags, 'data': data, 'member_data': memberData, 'sealed': sealed,
+      'unread_from': unreadFrom, 'notify': notify, 'revised': revised, 'picture': picture, 'preview': preview,
+      'revised_seqs': revisedSeqs, 'kept_from': keptFrom, 'skipped': skipped, 'picture_url': pictureUrl}));
   const Conversation.fromJson(super.json);
   String get conversation => json['conversation'] as String;
   /// See [ConversationKind].
@@ -711,6 +718,15 @@ final class Conversation extends Model {
   bool? get revised => json['revised'] == null ? null : json['revised'] as bool;
   /// The seq by which `get_file` gets the room's picture. It changes with the picture.
   int? get picture => json['picture'] == null ? null : json['picture'] as int;
+  /// The last message that the user can see, with its last edit and without reactions, if the request asked for it.
+  /// In Cap'n Proto it is a framed ServerFrame.
+  Message? get preview => json['preview'] == null ? null : Message.fromJson(json['preview'] as Json);
+  /// With `revised`: no other messages have changed. Without this list, any message may have.
+  List<int>? get revisedSeqs => json['revised_seqs'] == null ? null : readList(json['revised_seqs'], (x) => x as int);
+  /// Retention has deleted the messages before this seq. Only the rows of a page have this field.
+  int? get keptFrom => json['kept_from'] == null ? null : json['kept_from'] as int;
+  /// The node skips the records before `next` because of `max_backlog`. Only a push has this field.
+  bool? get skipped => json['skipped'] == null ? null : json['skipped'] as bool;
   /// The address at which the node serves the picture.
   String? get pictureUrl => json['picture_url'] == null ? null : json['picture_url'] as String;
 }
@@ -818,13 +834,13 @@ final class ErrorInfo extends Model {
 final class EventMessage extends Message {
   EventMessage({required String conversation, required int seq, required int ordinal, required int time, required
       String senderId, required String sender, required String type, required String eventKind, required
-      List<String> members, required String event, int? aside, bool? apart, ClientId? clientId, String? text, int?
-      until, int? seconds, int? target, String? annotation, Tally? tally, String? role, String? accessKind, String?
-      access, Retention? keep}) : super(fieldsOf({'conversation': conversation, 'seq': seq, 'ordinal': ordinal,
-      'time': time, 'sender_id': senderId, 'sender': sender, 'type': type, 'event_kind': eventKind, 'members':
-      members, 'event': event, 'aside': aside, 'apart': apart, 'client_id': clientId, 'text': text, 'until': until,
-      'seconds': seconds, 'target': target, 'annotation': annotation, 'tally': tally, 'role': role, 'access_kind':
-      accessKind, 'access': access, 'keep': keep}));
+      List<String> members, required String event, int? aside, bool? apart, bool? keepsUnread, ClientId? clientId,
+      String? text, int? until, int? seconds, int? target, String? annotation, Tally? tally, String? role, String?
+      accessKind, String? access, Retention? keep}) : super(fieldsOf({'conversation': conversation, 'seq': seq,
+      'ordinal': ordinal, 'time': time, 'sender_id': senderId, 'sender': sender, 'type': type, 'event_kind':
+      eventKind, 'members': members, 'event': event, 'aside': aside, 'apart': apart, 'keeps_unread': keepsUnread,
+      'client_id': clientId, 'text': text, 'until': until, 'seconds': seconds, 'target': target, 'annotation':
+      annotation, 'tally': tally, 'role': role, 'access_kind': accessKind, 'access': access, 'keep': keep}));
   const EventMessage.fromJson(super.json);
   /// See [EventKind].
   String get eventKind => json['event_kind'] as String;
@@ -1639,18 +1655,19 @@ final class RetentionInput extends Model {
 final class RevisionMessage extends Message {
   RevisionMessage({required String conversation, required int seq, required int ordinal, required int time, required
       String senderId, required String sender, required String type, required int target, required String change,
-      int? aside, bool? apart, ClientId? clientId, String? text, FileInfo? file, Location? location, String? kind,
-      String? body, int? replyTo, List<String>? mentions, String? forwarded, bool? interrupted, Json? data, Sealed?
-      sealed, List<FileInfo>? attachments, int? thread, bool? mentionAll, int? expires, int? fallback, String?
-      alert, List<MentionSpan>? mentionSpans, String? summary, PushText? push, Poll? poll, bool? alsoInRoom, String?
-      reaction, int? count, int? message, bool? keepsFile}) : super(fieldsOf({'conversation': conversation, 'seq':
-      seq, 'ordinal': ordinal, 'time': time, 'sender_id': senderId, 'sender': sender, 'type': type, 'target':
-      target, 'change': change, 'aside': aside, 'apart': apart, 'client_id': clientId, 'text': text, 'file': file,
-      'location': location, 'kind': kind, 'body': body, 'reply_to': replyTo, 'mentions': mentions, 'forwarded':
-      forwarded, 'interrupted': interrupted, 'data': data, 'sealed': sealed, 'attachments': attachments, 'thread':
-      thread, 'mention_all': mentionAll, 'expires': expires, 'fallback': fallback, 'alert': alert, 'mention_spans':
-      mentionSpans, 'summary': summary, 'push': push, 'poll': poll, 'also_in_room': alsoInRoom, 'reaction':
-      reaction, 'count': count, 'message': message, 'keeps_file': keepsFile}));
+      int? aside, bool? apart, bool? keepsUnread, ClientId? clientId, String? text, FileInfo? file, Location?
+      location, String? kind, String? body, int? replyTo, List<String>? mentions, String? forwarded, bool?
+      interrupted, Json? data, Sealed? sealed, List<FileInfo>? attachments, int? thread, bool? mentionAll, int?
+      expires, int? fallback, String? alert, List<MentionSpan>? mentionSpans, String? summary, PushText? push, Poll?
+      poll, bool? alsoInRoom, String? reaction, int? count, int? message, bool? keepsFile}) :
+      super(fieldsOf({'conversation': conversation, 'seq': seq, 'ordinal': ordinal, 'time': time, 'sender_id':
+      senderId, 'sender': sender, 'type': type, 'target': target, 'change': change, 'aside': aside, 'apart': apart,
+      'keeps_unread': keepsUnread, 'client_id': clientId, 'text': text, 'file': file, 'location': location, 'kind':
+      kind, 'body': body, 'reply_to': replyTo, 'mentions': mentions, 'forwarded': forwarded, 'interrupted':
+      interrupted, 'data': data, 'sealed': sealed, 'attachments': attachments, 'thread': thread, 'mention_all':
+      mentionAll, 'expires': expires, 'fallback': fallback, 'alert': alert, 'mention_spans': mentionSpans,
+      'summary': summary, 'push': push, 'poll': poll, 'also_in_room': alsoInRoom, 'reaction': reaction, 'count':
+      count, 'message': message, 'keeps_file': keepsFile}));
   const RevisionMessage.fromJson(super.json);
   /// The seq of the message that is changed.
   int get target => json['target'] as int;
@@ -1876,11 +1893,11 @@ final class SendMessageBody extends Model {
   SendMessageBody({String? text, FileInput? file, LocationInput? location, String? kind, String? body, SealedInput?
       sealed, int? replyTo, List<String>? mentions, String? forwarded, Json? data, List<FileInput>? attachments,
       int? thread, bool? mentionAll, String? alert, List<MentionSpanInput>? mentionSpans, String? summary,
-      PushTextInput? push, PollInput? poll, bool? alsoInRoom}) : super(fieldsOf({'text': text, 'file': file,
-      'location': location, 'kind': kind, 'body': body, 'sealed': sealed, 'reply_to': replyTo, 'mentions': mentions,
-      'forwarded': forwarded, 'data': data, 'attachments': attachments, 'thread': thread, 'mention_all': mentionAll,
-      'alert': alert, 'mention_spans': mentionSpans, 'summary': summary, 'push': push, 'poll': poll, 'also_in_room':
-      alsoInRoom}));
+      PushTextInput? push, PollInput? poll, bool? alsoInRoom, int? unseenFrom}) : super(fieldsOf({'text': text,
+      'file': file, 'location': location, 'kind': kind, 'body': body, 'sealed': sealed, 'reply_to': replyTo,
+      'mentions': mentions, 'forwarded': forwarded, 'data': data, 'attachments': attachments, 'thread': thread,
+      'mention_all': mentionAll, 'alert': alert, 'mention_spans': mentionSpans, 'summary': summary, 'push': push,
+      'poll': poll, 'also_in_room': alsoInRoom, 'unseen_from': unseenFrom}));
   const SendMessageBody.fromJson(super.json);
   /// The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
   /// `attachments` it may have none of them.
@@ -1918,6 +1935,9 @@ final class SendMessageBody extends Model {
   PollInput? get poll => json['poll'] == null ? null : PollInput.fromJson(json['poll'] as Json);
   /// The reply also stands in the timeline of a room whose type keeps threads apart.
   bool? get alsoInRoom => json['also_in_room'] == null ? null : json['also_in_room'] as bool;
+  /// The first seq that the author had not seen when writing. Messages from there on stay unread. Without it,
+  /// writing marks the whole conversation as read. It needs the feature `exact_list`.
+  int? get unseenFrom => json['unseen_from'] == null ? null : json['unseen_from'] as int;
 }
 
 /// The message or change is now durable.
@@ -2172,10 +2192,10 @@ final class ThumbnailInput extends Model {
 final class TombstoneMessage extends Message {
   TombstoneMessage({required String conversation, required int seq, required int ordinal, required int time,
       required String senderId, required String sender, required String type, required String why, int? aside, bool?
-      apart, ClientId? clientId, bool? expired, int? replies, int? lastReply}) : super(fieldsOf({'conversation':
-      conversation, 'seq': seq, 'ordinal': ordinal, 'time': time, 'sender_id': senderId, 'sender': sender, 'type':
-      type, 'why': why, 'aside': aside, 'apart': apart, 'client_id': clientId, 'expired': expired, 'replies':
-      replies, 'last_reply': lastReply}));
+      apart, bool? keepsUnread, ClientId? clientId, bool? expired, int? replies, int? lastReply}) :
+      super(fieldsOf({'conversation': conversation, 'seq': seq, 'ordinal': ordinal, 'time': time, 'sender_id':
+      senderId, 'sender': sender, 'type': type, 'why': why, 'aside': aside, 'apart': apart, 'keeps_unread':
+      keepsUnread, 'client_id': clientId, 'expired': expired, 'replies': replies, 'last_reply': lastReply}));
   const TombstoneMessage.fromJson(super.json);
   /// See [TombstoneWhy].
   String get why => json['why'] as String;
@@ -2199,10 +2219,10 @@ final class Typing extends Model {
 /// A Message of a later release.
 final class UnknownMessage extends Message {
   UnknownMessage({required String type, required String conversation, required int seq, required int ordinal,
-      required int time, required String senderId, required String sender, int? aside, bool? apart, ClientId?
-      clientId}) : super(fieldsOf({'type': type, 'conversation': conversation, 'seq': seq, 'ordinal': ordinal,
-      'time': time, 'sender_id': senderId, 'sender': sender, 'aside': aside, 'apart': apart, 'client_id':
-      clientId}));
+      required int time, required String senderId, required String sender, int? aside, bool? apart, bool?
+      keepsUnread, ClientId? clientId}) : super(fieldsOf({'type': type, 'conversation': conversation, 'seq': seq,
+      'ordinal': ordinal, 'time': time, 'sender_id': senderId, 'sender': sender, 'aside': aside, 'apart': apart,
+      'keeps_unread': keepsUnread, 'client_id': clientId}));
   const UnknownMessage.fromJson(super.json);
 }
 
@@ -2475,9 +2495,10 @@ final class ContactsRequest extends Request<ContactsPage> {
 /// Lists the user's conversations.
 final class ConversationsRequest extends Request<ConversationsPage> {
   ConversationsRequest({int? limit, List<String>? with_, String? tag, bool? unread, bool? withCursor, String?
-      changedSince, List<String>? tags, String? title, String? which, String? page}) : super(fieldsOf({'limit':
-      limit, 'with': with_, 'tag': tag, 'unread': unread, 'with_cursor': withCursor, 'changed_since': changedSince,
-      'tags': tags, 'title': title, 'which': which, 'page': page}));
+      changedSince, List<String>? tags, String? title, bool? current, bool? previews, String? which, String? page})
+      : super(fieldsOf({'limit': limit, 'with': with_, 'tag': tag, 'unread': unread, 'with_cursor': withCursor,
+      'changed_since': changedSince, 'tags': tags, 'title': title, 'current': current, 'previews': previews,
+      'which': which, 'page': page}));
   /// The greatest number of conversations on the page, up to 256.
   int? get limit => json['limit'] == null ? null : json['limit'] as int;
   /// With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it
@@ -2497,6 +2518,10 @@ final class ConversationsRequest extends Request<ConversationsPage> {
   List<String>? get tags => json['tags'] == null ? null : readList(json['tags'], (x) => x as String);
   /// The page has only conversations whose title contains each of these words, whatever their case and accents.
   String? get title => json['title'] == null ? null : json['title'] as String;
+  /// The list leaves out rooms that the user is no longer in. It needs the feature `exact_list`.
+  bool? get current => json['current'] == null ? null : json['current'] as bool;
+  /// Each row includes its `preview`. It needs the feature `exact_list`.
+  bool? get previews => json['previews'] == null ? null : json['previews'] as bool;
   /// The list to read. The default is `shown`. See [ConversationList].
   String? get which => json['which'] == null ? null : json['which'] as String;
   /// The `next` of the previous answer. Leave it out to get the first page.
@@ -2710,9 +2735,9 @@ final class HideRequest extends Request<Json> {
 /// Reads a range of messages by seq or by time, oldest first.
 final class HistoryRequest extends Request<HistoryPage> {
   HistoryRequest({required String conversation, int? from, int? to, int? limit, bool? back, int? since, int? until,
-      bool? shared, List<String>? with_, int? thread, bool? pinned}) : super(fieldsOf({'conversation': conversation,
-      'from': from, 'to': to, 'limit': limit, 'back': back, 'since': since, 'until': until, 'shared': shared,
-      'with': with_, 'thread': thread, 'pinned': pinned}));
+      bool? shared, List<String>? with_, int? thread, bool? pinned, bool? folded}) : super(fieldsOf({'conversation':
+      conversation, 'from': from, 'to': to, 'limit': limit, 'back': back, 'since': since, 'until': until, 'shared':
+      shared, 'with': with_, 'thread': thread, 'pinned': pinned, 'folded': folded}));
   String get conversation => json['conversation'] as String;
   /// The lowest seq of the range.
   int? get from => json['from'] == null ? null : json['from'] as int;
@@ -2735,6 +2760,9 @@ final class HistoryRequest extends Request<HistoryPage> {
   int? get thread => json['thread'] == null ? null : json['thread'] as int;
   /// The page has only pinned messages.
   bool? get pinned => json['pinned'] == null ? null : json['pinned'] as bool;
+  /// The page has only the messages and events of the timeline, with the reader's own reactions. The records of
+  /// edits, reactions and recalls are left out. It needs the feature `exact_list`.
+  bool? get folded => json['folded'] == null ? null : json['folded'] as bool;
   @override String get requestName => 'history';
   @override HistoryPage? answerIn(ServerFrame frame) => frame.history;
 }

@@ -1130,8 +1130,8 @@ data class ContentMessage(
     override val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     override val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -1219,7 +1219,99 @@ data class ContentMessage(
     val annotations: List<Annotation>? = null,
     /** The state of its poll, once somebody has voted or ended it. Only history has this field. */
     val tally: Tally? = null,
-) : Message
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
+    /** The reader's own reactions. Only folded history has this field. */
+    @SerialName("own_reactions") val ownReactions: List<String>? = null,
+) : Message {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        clientId: ClientId?,
+        text: String?,
+        file: File?,
+        location: Location?,
+        kind: String?,
+        body: String?,
+        replyTo: Long?,
+        mentions: List<String>?,
+        forwarded: String?,
+        interrupted: Boolean?,
+        data: JsonObject?,
+        sealed: Sealed?,
+        attachments: List<File>?,
+        thread: Long?,
+        mentionAll: Boolean?,
+        expires: Long?,
+        fallback: Long?,
+        alert: String?,
+        edited: Long?,
+        reactions: Map<String, Long>?,
+        reactionRecords: Map<String, Long>?,
+        replies: Long?,
+        lastReply: Long?,
+        aside: Long?,
+        apart: Boolean?,
+        mentionSpans: List<MentionSpan>?,
+        summary: String?,
+        push: PushText?,
+        poll: Poll?,
+        alsoInRoom: Boolean?,
+        annotations: List<Annotation>?,
+        tally: Tally?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        clientId,
+        text,
+        file,
+        location,
+        kind,
+        body,
+        replyTo,
+        mentions,
+        forwarded,
+        interrupted,
+        data,
+        sealed,
+        attachments,
+        thread,
+        mentionAll,
+        expires,
+        fallback,
+        alert,
+        edited,
+        reactions,
+        reactionRecords,
+        replies,
+        lastReply,
+        aside,
+        apart,
+        mentionSpans,
+        summary,
+        push,
+        poll,
+        alsoInRoom,
+        annotations,
+        tally,
+        null,
+        null,
+    )
+}
 
 /** A conversation in the user's list. */
 @Serializable
@@ -1279,7 +1371,77 @@ data class Conversation(
     val picture: Long? = null,
     /** The address at which the node serves the picture. */
     @SerialName("picture_url") val pictureUrl: String? = null,
-)
+    /**
+     * The last message that the user can see, with its last edit and without reactions, if the request asked
+     * for it. In Cap'n Proto it is a framed ServerFrame.
+     */
+    val preview: Message? = null,
+    /** With `revised`: no other messages have changed. Without this list, any message may have. */
+    @SerialName("revised_seqs") val revisedSeqs: List<Long>? = null,
+    /** Retention has deleted the messages before this seq. Only the rows of a page have this field. */
+    @SerialName("kept_from") val keptFrom: Long? = null,
+    /** The node skips the records before `next` because of `max_backlog`. Only a push has this field. */
+    val skipped: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        kind: String,
+        title: String,
+        head: Long,
+        read: Long,
+        unread: Long,
+        firstSeq: Long,
+        lastSeq: Long,
+        mentions: Long,
+        active: Long,
+        pinned: Boolean,
+        mutedUntil: JsonPrimitive,
+        hidden: Boolean,
+        last: Message?,
+        trimmed: Boolean?,
+        next: Long?,
+        tags: List<String>?,
+        data: JsonObject?,
+        memberData: JsonObject?,
+        sealed: Boolean?,
+        unreadFrom: Long?,
+        notify: String?,
+        revised: Boolean?,
+        picture: Long?,
+        pictureUrl: String?,
+    ) : this(
+        conversation,
+        kind,
+        title,
+        head,
+        read,
+        unread,
+        firstSeq,
+        lastSeq,
+        mentions,
+        active,
+        pinned,
+        mutedUntil,
+        hidden,
+        last,
+        trimmed,
+        next,
+        tags,
+        data,
+        memberData,
+        sealed,
+        unreadFrom,
+        notify,
+        revised,
+        picture,
+        pictureUrl,
+        null,
+        null,
+        null,
+        null,
+    )
+}
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
 @Serializable
@@ -1597,6 +1759,11 @@ data class EditMessageBody @JvmOverloads constructor(
     var poll: PollInput? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
+    /**
+     * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it,
+     * writing marks the whole conversation as read. It needs the feature `exact_list`.
+     */
+    @SerialName("unseen_from") var unseenFrom: Long? = null,
 )
 
 /** Joins a room by a link, or shows the room to which the link leads. */
@@ -1634,8 +1801,8 @@ data class EventMessage(
     override val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     override val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -1690,7 +1857,64 @@ data class EventMessage(
     val annotation: String? = null,
     /** In a `data_changed` event, the new state of the poll `target`. */
     val tally: Tally? = null,
-) : Message
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
+) : Message {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        eventKind: String,
+        members: List<String>,
+        event: String,
+        clientId: ClientId?,
+        text: String?,
+        until: Long?,
+        seconds: Long?,
+        target: Long?,
+        role: String?,
+        accessKind: String?,
+        access: String?,
+        keep: Retention?,
+        aside: Long?,
+        apart: Boolean?,
+        annotation: String?,
+        tally: Tally?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        eventKind,
+        members,
+        event,
+        clientId,
+        text,
+        until,
+        seconds,
+        target,
+        role,
+        accessKind,
+        access,
+        keep,
+        aside,
+        apart,
+        annotation,
+        tally,
+        null,
+    )
+}
 
 /** Retention deleted messages before their events were sent. This event passes every filter of event types. */
 @Serializable
@@ -2343,7 +2567,25 @@ data class MailingResult(
     val code: String? = null,
     /** The refusal in English words. */
     val reason: String? = null,
-)
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        to: String,
+        conversation: String?,
+        seq: Long?,
+        time: Long?,
+        repeated: Boolean?,
+        code: String?,
+    ) : this(
+        to,
+        conversation,
+        seq,
+        time,
+        repeated,
+        code,
+        null,
+    )
+}
 
 /** Makes a link into a room; only this answer has its code. */
 @Serializable
@@ -2671,8 +2913,8 @@ data class MessageData(
     val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -2762,7 +3004,94 @@ data class MessageData(
     val poll: Poll? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
-)
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        conversationKind: String,
+        clientId: ClientId?,
+        to: String?,
+        held: Boolean?,
+        people: List<Profile>?,
+        room: RoomContext?,
+        text: String?,
+        file: File?,
+        location: Location?,
+        kind: String?,
+        body: String?,
+        replyTo: Long?,
+        mentions: List<String>?,
+        forwarded: String?,
+        interrupted: Boolean?,
+        data: JsonObject?,
+        sealed: Boolean?,
+        attachments: List<File>?,
+        thread: Long?,
+        mentionAll: Boolean?,
+        expires: Long?,
+        fallback: Long?,
+        alert: String?,
+        aside: Long?,
+        apart: Boolean?,
+        tenant: String?,
+        mentionSpans: List<MentionSpan>?,
+        summary: String?,
+        push: PushText?,
+        poll: Poll?,
+        alsoInRoom: Boolean?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        conversationKind,
+        clientId,
+        to,
+        held,
+        people,
+        room,
+        text,
+        file,
+        location,
+        kind,
+        body,
+        replyTo,
+        mentions,
+        forwarded,
+        interrupted,
+        data,
+        sealed,
+        attachments,
+        thread,
+        mentionAll,
+        expires,
+        fallback,
+        alert,
+        aside,
+        apart,
+        tenant,
+        mentionSpans,
+        summary,
+        push,
+        poll,
+        alsoInRoom,
+        null,
+    )
+}
 
 /** A message was edited. */
 @Serializable
@@ -3309,8 +3638,8 @@ data class RecallData(
     val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -3355,7 +3684,60 @@ data class RecallData(
     val apart: Boolean? = null,
     /** The tenant to which it belongs, if any. */
     val tenant: String? = null,
-)
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        conversationKind: String,
+        target: Long,
+        clientId: ClientId?,
+        to: String?,
+        held: Boolean?,
+        people: List<Profile>?,
+        room: RoomContext?,
+        change: String?,
+        why: String?,
+        thread: Long?,
+        expired: Boolean?,
+        aside: Long?,
+        apart: Boolean?,
+        tenant: String?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        conversationKind,
+        target,
+        clientId,
+        to,
+        held,
+        people,
+        room,
+        change,
+        why,
+        thread,
+        expired,
+        aside,
+        apart,
+        tenant,
+        null,
+    )
+}
 
 /** A receipt says how far a member has received and read a conversation. */
 @Serializable
@@ -3540,8 +3922,8 @@ data class RevisionData(
     val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -3642,7 +4024,106 @@ data class RevisionData(
     @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
     /** The text of this edit is a caption: the `file` of the message becomes its attachment. */
     @SerialName("keeps_file") val keepsFile: Boolean? = null,
-)
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        conversationKind: String,
+        target: Long,
+        change: String,
+        clientId: ClientId?,
+        to: String?,
+        held: Boolean?,
+        people: List<Profile>?,
+        room: RoomContext?,
+        text: String?,
+        file: File?,
+        location: Location?,
+        kind: String?,
+        body: String?,
+        replyTo: Long?,
+        mentions: List<String>?,
+        forwarded: String?,
+        interrupted: Boolean?,
+        data: JsonObject?,
+        sealed: Boolean?,
+        attachments: List<File>?,
+        thread: Long?,
+        mentionAll: Boolean?,
+        expires: Long?,
+        fallback: Long?,
+        alert: String?,
+        reaction: String?,
+        count: Long?,
+        message: Long?,
+        aside: Long?,
+        apart: Boolean?,
+        tenant: String?,
+        mentionSpans: List<MentionSpan>?,
+        summary: String?,
+        push: PushText?,
+        poll: Poll?,
+        alsoInRoom: Boolean?,
+        keepsFile: Boolean?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        conversationKind,
+        target,
+        change,
+        clientId,
+        to,
+        held,
+        people,
+        room,
+        text,
+        file,
+        location,
+        kind,
+        body,
+        replyTo,
+        mentions,
+        forwarded,
+        interrupted,
+        data,
+        sealed,
+        attachments,
+        thread,
+        mentionAll,
+        expires,
+        fallback,
+        alert,
+        reaction,
+        count,
+        message,
+        aside,
+        apart,
+        tenant,
+        mentionSpans,
+        summary,
+        push,
+        poll,
+        alsoInRoom,
+        keepsFile,
+        null,
+    )
+}
 
 /** A change of an earlier message. */
 @Serializable
@@ -3652,8 +4133,8 @@ data class RevisionMessage(
     override val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     override val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -3738,7 +4219,94 @@ data class RevisionMessage(
     @SerialName("also_in_room") val alsoInRoom: Boolean? = null,
     /** The text of this edit is a caption: the `file` of the message becomes its attachment. */
     @SerialName("keeps_file") val keepsFile: Boolean? = null,
-) : Message
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
+) : Message {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        target: Long,
+        change: String,
+        clientId: ClientId?,
+        text: String?,
+        file: File?,
+        location: Location?,
+        kind: String?,
+        body: String?,
+        replyTo: Long?,
+        mentions: List<String>?,
+        forwarded: String?,
+        interrupted: Boolean?,
+        data: JsonObject?,
+        sealed: Sealed?,
+        attachments: List<File>?,
+        thread: Long?,
+        mentionAll: Boolean?,
+        expires: Long?,
+        fallback: Long?,
+        alert: String?,
+        reaction: String?,
+        count: Long?,
+        message: Long?,
+        aside: Long?,
+        apart: Boolean?,
+        mentionSpans: List<MentionSpan>?,
+        summary: String?,
+        push: PushText?,
+        poll: Poll?,
+        alsoInRoom: Boolean?,
+        keepsFile: Boolean?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        target,
+        change,
+        clientId,
+        text,
+        file,
+        location,
+        kind,
+        body,
+        replyTo,
+        mentions,
+        forwarded,
+        interrupted,
+        data,
+        sealed,
+        attachments,
+        thread,
+        mentionAll,
+        expires,
+        fallback,
+        alert,
+        reaction,
+        count,
+        message,
+        aside,
+        apart,
+        mentionSpans,
+        summary,
+        push,
+        poll,
+        alsoInRoom,
+        keepsFile,
+        null,
+    )
+}
 
 /** A named set of the rights in which its users differ from the usual. */
 @Serializable
@@ -3843,8 +4411,8 @@ data class RoomData(
     val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -3914,7 +4482,76 @@ data class RoomData(
     val annotation: String? = null,
     /** In a `data_changed` event, the new state of the poll `target`. */
     val tally: Tally? = null,
-)
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        conversationKind: String,
+        eventKind: String,
+        members: List<String>,
+        event: String,
+        clientId: ClientId?,
+        to: String?,
+        held: Boolean?,
+        people: List<Profile>?,
+        room: RoomContext?,
+        text: String?,
+        until: Long?,
+        seconds: Long?,
+        target: Long?,
+        role: String?,
+        accessKind: String?,
+        access: String?,
+        keep: Retention?,
+        aside: Long?,
+        apart: Boolean?,
+        tenant: String?,
+        annotation: String?,
+        tally: Tally?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        conversationKind,
+        eventKind,
+        members,
+        event,
+        clientId,
+        to,
+        held,
+        people,
+        room,
+        text,
+        until,
+        seconds,
+        target,
+        role,
+        accessKind,
+        access,
+        keep,
+        aside,
+        apart,
+        tenant,
+        annotation,
+        tally,
+        null,
+    )
+}
 
 /** A room was dissolved. */
 @Serializable
@@ -4242,6 +4879,11 @@ data class SendMessageBody @JvmOverloads constructor(
     var poll: PollInput? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
+    /**
+     * The first seq that the author had not seen when writing. Messages from there on stay unread. Without it,
+     * writing marks the whole conversation as read. It needs the feature `exact_list`.
+     */
+    @SerialName("unseen_from") var unseenFrom: Long? = null,
 )
 
 /** Sends a small event to the members who are online, without storing it. */
@@ -4724,8 +5366,8 @@ data class TombstoneMessage(
     override val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     override val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -4753,7 +5395,46 @@ data class TombstoneMessage(
      * read.
      */
     override val apart: Boolean? = null,
-) : Message
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
+) : Message {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        type: String,
+        why: String,
+        clientId: ClientId?,
+        expired: Boolean?,
+        replies: Long?,
+        lastReply: Long?,
+        aside: Long?,
+        apart: Boolean?,
+    ) : this(
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        type,
+        why,
+        clientId,
+        expired,
+        replies,
+        lastReply,
+        aside,
+        apart,
+        null,
+    )
+}
 
 /** A role and all of its permissions. */
 @Serializable
@@ -4797,8 +5478,8 @@ data class UnknownMessage(
     override val seq: Long,
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     override val ordinal: Long,
     /** The time at which the node stored the message. */
@@ -4817,7 +5498,38 @@ data class UnknownMessage(
      * read.
      */
     override val apart: Boolean? = null,
-) : Message
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
+) : Message {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        type: String,
+        conversation: String,
+        seq: Long,
+        ordinal: Long,
+        time: Long,
+        senderId: String,
+        sender: String,
+        clientId: ClientId?,
+        aside: Long?,
+        apart: Boolean?,
+    ) : this(
+        type,
+        conversation,
+        seq,
+        ordinal,
+        time,
+        senderId,
+        sender,
+        clientId,
+        aside,
+        apart,
+        null,
+    )
+}
 
 /** Threads with unread replies. Those of the most recently active conversation come first. */
 @Serializable
@@ -5104,8 +5816,8 @@ sealed interface Message {
     val seq: Long
     /**
      * The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-     * last message minus the ordinal at the read cursor, without the messages between them that have
-     * disappeared or were erased.
+     * last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+     * hidden or deleted, and without the user's own.
      */
     val ordinal: Long
     /** The time at which the node stored the message. */
@@ -5123,6 +5835,11 @@ sealed interface Message {
      * read.
      */
     val apart: Boolean?
+    /**
+     * The record does not mark the conversation as read for its sender, who had not seen all messages before
+     * it. It is not unread for the sender either.
+     */
+    val keepsUnread: Boolean?
     val clientId: ClientId?
 }
 

@@ -697,6 +697,8 @@ abstract class Routes internal constructor(
      * `data`, the profiles include the users' data.
      * @param thread The page has only the replies in the thread whose root has this seq, and at most 64 of
      * them.
+     * @param folded The page has only the messages and events of the timeline, with the reader's own reactions.
+     * The records of edits, reactions and recalls are left out. It needs the feature `exact_list`.
      */
     @JvmSynthetic
     suspend fun listMessages(
@@ -710,11 +712,12 @@ abstract class Routes internal constructor(
         shared: Boolean? = null,
         with: List<String>? = null,
         thread: Long? = null,
+        folded: Boolean? = null,
     ): MessagesPage = http.call(
         "GET",
         "/v1/conversations/{conversation}/messages",
         path = mapOf("conversation" to conversation),
-        query = mapOf("before" to before, "after" to after, "since" to since, "until" to until, "limit" to limit, "page" to page, "shared" to shared, "with" to with, "thread" to thread),
+        query = mapOf("before" to before, "after" to after, "since" to since, "until" to until, "limit" to limit, "page" to page, "shared" to shared, "with" to with, "thread" to thread, "folded" to folded),
     ).let { parse(MessagesPage.serializer(), it) }
 
     /** Reads a range of messages, by default the last 50. */
@@ -730,7 +733,8 @@ abstract class Routes internal constructor(
         shared: Boolean? = null,
         with: List<String>? = null,
         thread: Long? = null,
-    ): CompletableFuture<MessagesPage> = eagerly { listMessages(conversation, before, after, since, until, limit, page, shared, with, thread) }
+        folded: Boolean? = null,
+    ): CompletableFuture<MessagesPage> = eagerly { listMessages(conversation, before, after, since, until, limit, page, shared, with, thread, folded) }
 
     /**
      * Sends a message to each of several users.
@@ -791,6 +795,8 @@ abstract class Routes internal constructor(
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
+     * @param unseenFrom For a recall: the first seq that the user had not seen. Messages from there on stay
+     * unread.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
      */
@@ -800,11 +806,12 @@ abstract class Routes internal constructor(
         seq: Long,
         `for`: String? = null,
         idempotencyKey: String? = null,
+        unseenFrom: Long? = null,
     ): Unit = http.call(
         "DELETE",
         "/v1/conversations/{conversation}/messages/{seq}",
         path = mapOf("conversation" to conversation, "seq" to seq),
-        query = mapOf("for" to `for`),
+        query = mapOf("for" to `for`, "unseen_from" to unseenFrom),
         header = mapOf("Idempotency-Key" to idempotencyKey),
     ).let { }
 
@@ -815,7 +822,8 @@ abstract class Routes internal constructor(
         seq: Long,
         `for`: String? = null,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Unit> = eagerly { removeMessage(conversation, seq, `for`, idempotencyKey) }
+        unseenFrom: Long? = null,
+    ): CompletableFuture<Unit> = eagerly { removeMessage(conversation, seq, `for`, idempotencyKey, unseenFrom) }
 
     /**
      * Lists the original of a message and its edits.
@@ -900,6 +908,8 @@ abstract class Routes internal constructor(
      * write key:KEY or id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param reaction The reaction, which is an emoji or a word.
+     * @param unseenFrom The first seq that the author had not seen when writing. Messages from there on stay
+     * unread. Without it, writing marks the whole conversation as read. It needs the feature `exact_list`.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
      */
@@ -909,11 +919,12 @@ abstract class Routes internal constructor(
         seq: Long,
         reaction: String,
         idempotencyKey: String? = null,
+        unseenFrom: Long? = null,
     ): Unit = http.call(
         "PUT",
         "/v1/conversations/{conversation}/messages/{seq}/reactions",
         path = mapOf("conversation" to conversation, "seq" to seq),
-        query = mapOf("reaction" to reaction),
+        query = mapOf("reaction" to reaction, "unseen_from" to unseenFrom),
         header = mapOf("Idempotency-Key" to idempotencyKey),
     ).let { }
 
@@ -924,7 +935,8 @@ abstract class Routes internal constructor(
         seq: Long,
         reaction: String,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Unit> = eagerly { addReaction(conversation, seq, reaction, idempotencyKey) }
+        unseenFrom: Long? = null,
+    ): CompletableFuture<Unit> = eagerly { addReaction(conversation, seq, reaction, idempotencyKey, unseenFrom) }
 
     /**
      * Lists the users who have reacted to a message, with their reactions.
@@ -962,6 +974,8 @@ abstract class Routes internal constructor(
      * write key:KEY or id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param reaction The reaction, which is an emoji or a word.
+     * @param unseenFrom The first seq that the author had not seen when writing. Messages from there on stay
+     * unread. Without it, writing marks the whole conversation as read. It needs the feature `exact_list`.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
      */
@@ -971,11 +985,12 @@ abstract class Routes internal constructor(
         seq: Long,
         reaction: String,
         idempotencyKey: String? = null,
+        unseenFrom: Long? = null,
     ): Unit = http.call(
         "DELETE",
         "/v1/conversations/{conversation}/messages/{seq}/reactions",
         path = mapOf("conversation" to conversation, "seq" to seq),
-        query = mapOf("reaction" to reaction),
+        query = mapOf("reaction" to reaction, "unseen_from" to unseenFrom),
         header = mapOf("Idempotency-Key" to idempotencyKey),
     ).let { }
 
@@ -986,7 +1001,8 @@ abstract class Routes internal constructor(
         seq: Long,
         reaction: String,
         idempotencyKey: String? = null,
-    ): CompletableFuture<Unit> = eagerly { removeReaction(conversation, seq, reaction, idempotencyKey) }
+        unseenFrom: Long? = null,
+    ): CompletableFuture<Unit> = eagerly { removeReaction(conversation, seq, reaction, idempotencyKey, unseenFrom) }
 
     /**
      * Marks the replies to a message as read, or follows or unfollows them.
@@ -1120,6 +1136,9 @@ abstract class Routes internal constructor(
      * @param tags The page has only rooms that have all of these tags.
      * @param title The page has only conversations whose title contains each of these words, whatever their
      * case and accents.
+     * @param current The list leaves out rooms that the user is no longer in. It needs the feature
+     * `exact_list`.
+     * @param previews Each row includes its `preview`. It needs the feature `exact_list`.
      */
     @JvmSynthetic
     suspend fun listConversations(
@@ -1133,10 +1152,12 @@ abstract class Routes internal constructor(
         changedSince: String? = null,
         tags: List<String>? = null,
         title: String? = null,
+        current: Boolean? = null,
+        previews: Boolean? = null,
     ): ConversationsPage = http.call(
         "GET",
         "/v1/conversations",
-        query = mapOf("which" to which, "page" to page, "limit" to limit, "tag" to tag, "unread" to unread, "with" to with, "with_cursor" to withCursor, "changed_since" to changedSince, "tags" to tags, "title" to title),
+        query = mapOf("which" to which, "page" to page, "limit" to limit, "tag" to tag, "unread" to unread, "with" to with, "with_cursor" to withCursor, "changed_since" to changedSince, "tags" to tags, "title" to title, "current" to current, "previews" to previews),
     ).let { parse(ConversationsPage.serializer(), it) }
 
     /** Lists your conversations. */
@@ -1152,7 +1173,9 @@ abstract class Routes internal constructor(
         changedSince: String? = null,
         tags: List<String>? = null,
         title: String? = null,
-    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with, withCursor, changedSince, tags, title) }
+        current: Boolean? = null,
+        previews: Boolean? = null,
+    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with, withCursor, changedSince, tags, title, current, previews) }
 
     /**
      * Pins, mutes or hides a conversation, marks it as unread, or sets its notifications.

@@ -210,7 +210,7 @@ internal class ConversationList(
             } else if (message !is ContentMessage && message !is RevisionMessage) {
                 doubt(id, seq)
             } else if (message.sender == session.me.user) {
-                row = row.written(seq)
+                if (message.keepsUnread == true) doubt(id, seq) else row = row.written(seq)
             } else if (message is ContentMessage) {
                 if (seq > row.read) row = row.copy(unread = row.unread + 1)
                 // The user's settings decide on these.

@@ -42,7 +42,8 @@ internal class Members(session: Session, private val rows: Rows, private val id:
         }
         ((frame.message ?: frame.live) as? ContentMessage)?.takeIf { it.conversation == id }?.run {
             typingUntil -= senderId
-            if (apart != true && senderId in names) raise(senderId, seq, seq) // Writing counts as reading.
+            // Writing counts as reading.
+            if (apart != true && keepsUnread != true && senderId in names) raise(senderId, seq, seq)
         }
     }
 

@@ -621,8 +621,8 @@ public struct ContentMessage: JSONRecord {
     /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
     public var seq: Int { field("seq") }
     /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-    /// last message minus the ordinal at the read cursor, without the messages between them that have disappeared
-    /// or were erased.
+    /// last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+    /// hidden or deleted, and without the user's own.
     public var ordinal: Int { field("ordinal") }
     /// The time at which the node stored the message.
     public var time: Int { field("time") }
@@ -636,6 +636,9 @@ public struct ContentMessage: JSONRecord {
     /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
     /// read.
     public var apart: Bool? { field("apart") }
+    /// The record does not mark the conversation as read for its sender, who had not seen all messages before it.
+    /// It is not unread for the sender either.
+    public var keepsUnread: Bool? { field("keeps_unread") }
     public var clientId: ClientId? { field("client_id") }
     /// The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
     /// `attachments` it may have none of them.
@@ -693,6 +696,8 @@ public struct ContentMessage: JSONRecord {
     public var annotations: [MessageAnnotation]? { field("annotations") }
     /// The state of its poll, once somebody has voted or ended it. Only history has this field.
     public var tally: Tally? { field("tally") }
+    /// The reader's own reactions. Only folded history has this field.
+    public var ownReactions: [String]? { field("own_reactions") }
 }
 
 /// A conversation in the user's list.
@@ -745,6 +750,15 @@ public struct Conversation: JSONRecord {
     public var revised: Bool? { field("revised") }
     /// The seq by which `get_file` gets the room's picture. It changes with the picture.
     public var picture: Int? { field("picture") }
+    /// The last message that the user can see, with its last edit and without reactions, if the request asked for
+    /// it. In Cap'n Proto it is a framed ServerFrame.
+    public var preview: Message? { field("preview") }
+    /// With `revised`: no other messages have changed. Without this list, any message may have.
+    public var revisedSeqs: [Int]? { field("revised_seqs") }
+    /// Retention has deleted the messages before this seq. Only the rows of a page have this field.
+    public var keptFrom: Int? { field("kept_from") }
+    /// The node skips the records before `next` because of `max_backlog`. Only a push has this field.
+    public var skipped: Bool? { field("skipped") }
     /// The address at which the node serves the picture.
     public var pictureUrl: String? { field("picture_url") }
 }
@@ -849,8 +863,8 @@ public struct EventMessage: JSONRecord {
     /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
     public var seq: Int { field("seq") }
     /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-    /// last message minus the ordinal at the read cursor, without the messages between them that have disappeared
-    /// or were erased.
+    /// last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+    /// hidden or deleted, and without the user's own.
     public var ordinal: Int { field("ordinal") }
     /// The time at which the node stored the message.
     public var time: Int { field("time") }
@@ -869,6 +883,9 @@ public struct EventMessage: JSONRecord {
     /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
     /// read.
     public var apart: Bool? { field("apart") }
+    /// The record does not mark the conversation as read for its sender, who had not seen all messages before it.
+    /// It is not unread for the sender either.
+    public var keepsUnread: Bool? { field("keeps_unread") }
     public var clientId: ClientId? { field("client_id") }
     /// The new title or announcement, or the reason for a ban.
     public var text: String? { field("text") }
@@ -1776,8 +1793,8 @@ public struct RevisionMessage: JSONRecord {
     /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
     public var seq: Int { field("seq") }
     /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-    /// last message minus the ordinal at the read cursor, without the messages between them that have disappeared
-    /// or were erased.
+    /// last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+    /// hidden or deleted, and without the user's own.
     public var ordinal: Int { field("ordinal") }
     /// The time at which the node stored the message.
     public var time: Int { field("time") }
@@ -1794,6 +1811,9 @@ public struct RevisionMessage: JSONRecord {
     /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
     /// read.
     public var apart: Bool? { field("apart") }
+    /// The record does not mark the conversation as read for its sender, who had not seen all messages before it.
+    /// It is not unread for the sender either.
+    public var keepsUnread: Bool? { field("keeps_unread") }
     public var clientId: ClientId? { field("client_id") }
     /// The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
     /// `attachments` it may have none of them.
@@ -2045,7 +2065,8 @@ public struct SendMessageBody: JSONRecord {
         summary: String? = nil,
         push: PushTextInput? = nil,
         poll: PollInput? = nil,
-        alsoInRoom: Bool? = nil
+        alsoInRoom: Bool? = nil,
+        unseenFrom: Int? = nil
     ) {
         json = [:]
         self.text = text
@@ -2067,6 +2088,7 @@ public struct SendMessageBody: JSONRecord {
         self.push = push
         self.poll = poll
         self.alsoInRoom = alsoInRoom
+        self.unseenFrom = unseenFrom
     }
 
     /// The text of the message. A message has exactly one of `text`, `file`, `location`, `kind` and `sealed`. With
@@ -2104,6 +2126,9 @@ public struct SendMessageBody: JSONRecord {
     public var poll: PollInput? { get { field("poll") } set { json["poll"] = newValue.json } }
     /// The reply also stands in the timeline of a room whose type keeps threads apart.
     public var alsoInRoom: Bool? { get { field("also_in_room") } set { json["also_in_room"] = newValue.json } }
+    /// The first seq that the author had not seen when writing. Messages from there on stay unread. Without it,
+    /// writing marks the whole conversation as read. It needs the feature `exact_list`.
+    public var unseenFrom: Int? { get { field("unseen_from") } set { json["unseen_from"] = newValue.json } }
 }
 
 /// The message or change is now durable.
@@ -2355,8 +2380,8 @@ public struct TombstoneMessage: JSONRecord {
     /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
     public var seq: Int { field("seq") }
     /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-    /// last message minus the ordinal at the read cursor, without the messages between them that have disappeared
-    /// or were erased.
+    /// last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+    /// hidden or deleted, and without the user's own.
     public var ordinal: Int { field("ordinal") }
     /// The time at which the node stored the message.
     public var time: Int { field("time") }
@@ -2371,6 +2396,9 @@ public struct TombstoneMessage: JSONRecord {
     /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
     /// read.
     public var apart: Bool? { field("apart") }
+    /// The record does not mark the conversation as read for its sender, who had not seen all messages before it.
+    /// It is not unread for the sender either.
+    public var keepsUnread: Bool? { field("keeps_unread") }
     public var clientId: ClientId? { field("client_id") }
     /// The message disappeared at its expiry time. Nobody recalled it.
     public var expired: Bool? { field("expired") }
@@ -2399,8 +2427,8 @@ public struct UnknownMessage: JSONRecord {
     /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
     public var seq: Int { field("seq") }
     /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-    /// last message minus the ordinal at the read cursor, without the messages between them that have disappeared
-    /// or were erased.
+    /// last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+    /// hidden or deleted, and without the user's own.
     public var ordinal: Int { field("ordinal") }
     /// The time at which the node stored the message.
     public var time: Int { field("time") }
@@ -2413,6 +2441,9 @@ public struct UnknownMessage: JSONRecord {
     /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
     /// read.
     public var apart: Bool? { field("apart") }
+    /// The record does not mark the conversation as read for its sender, who had not seen all messages before it.
+    /// It is not unread for the sender either.
+    public var keepsUnread: Bool? { field("keeps_unread") }
     public var clientId: ClientId? { field("client_id") }
 }
 
@@ -2514,8 +2545,8 @@ public enum Message: JSONRecord {
     /// The number of the message in its conversation. Seqs run 1, 2, 3 ... without a gap.
     public var seq: Int { field("seq") }
     /// The number of messages up to this one, without events and changes. The unread count is the ordinal of the
-    /// last message minus the ordinal at the read cursor, without the messages between them that have disappeared
-    /// or were erased.
+    /// last message minus the ordinal at the read cursor, without the messages between them that were recalled,
+    /// hidden or deleted, and without the user's own.
     public var ordinal: Int { field("ordinal") }
     /// The time at which the node stored the message.
     public var time: Int { field("time") }
@@ -2528,5 +2559,8 @@ public enum Message: JSONRecord {
     /// The record belongs only to a thread. It does not raise the ordinal, and does not mark the conversation as
     /// read.
     public var apart: Bool? { field("apart") }
+    /// The record does not mark the conversation as read for its sender, who had not seen all messages before it.
+    /// It is not unread for the sender either.
+    public var keepsUnread: Bool? { field("keeps_unread") }
     public var clientId: ClientId? { field("client_id") }
 }

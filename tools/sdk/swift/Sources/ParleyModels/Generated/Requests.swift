@@ -372,6 +372,8 @@ public struct ConversationsRequest: ChatRequest {
         changedSince: String? = nil,
         tags: [String]? = nil,
         title: String? = nil,
+        current: Bool? = nil,
+        previews: Bool? = nil,
         which: ConversationList? = nil,
         page: String? = nil
     ) {
@@ -384,6 +386,8 @@ public struct ConversationsRequest: ChatRequest {
         self.changedSince = changedSince
         self.tags = tags
         self.title = title
+        self.current = current
+        self.previews = previews
         self.which = which
         self.page = page
     }
@@ -407,6 +411,10 @@ public struct ConversationsRequest: ChatRequest {
     public var tags: [String]? { get { field("tags") } set { json["tags"] = newValue.json } }
     /// The page has only conversations whose title contains each of these words, whatever their case and accents.
     public var title: String? { get { field("title") } set { json["title"] = newValue.json } }
+    /// The list leaves out rooms that the user is no longer in. It needs the feature `exact_list`.
+    public var current: Bool? { get { field("current") } set { json["current"] = newValue.json } }
+    /// Each row includes its `preview`. It needs the feature `exact_list`.
+    public var previews: Bool? { get { field("previews") } set { json["previews"] = newValue.json } }
     /// The list to read. The default is `shown`.
     public var which: ConversationList? { get { field("which") } set { json["which"] = newValue.json } }
     /// The `next` of the previous answer. Leave it out to get the first page.
@@ -807,7 +815,8 @@ public struct HistoryRequest: ChatRequest {
         shared: Bool? = nil,
         with: [String]? = nil,
         thread: Int? = nil,
-        pinned: Bool? = nil
+        pinned: Bool? = nil,
+        folded: Bool? = nil
     ) {
         json = [:]
         self.conversation = conversation
@@ -821,6 +830,7 @@ public struct HistoryRequest: ChatRequest {
         self.with = with
         self.thread = thread
         self.pinned = pinned
+        self.folded = folded
     }
 
     public var conversation: String { get { field("conversation") } set { json["conversation"] = newValue.json } }
@@ -845,6 +855,9 @@ public struct HistoryRequest: ChatRequest {
     public var thread: Int? { get { field("thread") } set { json["thread"] = newValue.json } }
     /// The page has only pinned messages.
     public var pinned: Bool? { get { field("pinned") } set { json["pinned"] = newValue.json } }
+    /// The page has only the messages and events of the timeline, with the reader's own reactions. The records of
+    /// edits, reactions and recalls are left out. It needs the feature `exact_list`.
+    public var folded: Bool? { get { field("folded") } set { json["folded"] = newValue.json } }
 }
 
 /// Lists the user's invitations, ordered by the ids of the rooms.
