@@ -64,6 +64,7 @@ processes() {
     PARLEY_LONG=yes build/tests/$test
   done
   campaign $((rounds * 5)) move_test
+  campaign $rounds list_model_test
   campaign $rounds mending_test
   campaign $rounds persistence_log_test
   campaign $rounds power_loss_test
