@@ -45,8 +45,8 @@ class Size(NamedTuple):
     online: int = 5000
     members: int = 1000
     starters: int = 60
-    many_chats: int = 2000
     seconds: int = 5
+    long_list: int = 100_000
 
 
 def text() -> str:
@@ -144,21 +144,25 @@ async def logged_in(node: Node, tokens: dict[str, str]) -> AsyncIterator[list[Ap
 # -- an app's start -----------------------------------------------------------------------------
 
 
-async def fill_chats(node: Node, tokens: dict[str, str], chats: int) -> None:
+def write_to_each(node: Node, writers: list[tuple[str, str]], names: list[str]) -> None:
+    for_each(node, list(itertools.product(writers, names)), lambda ask, x: ask(
+        "POST", f"conversations/@{x[1]}/messages", {"text": text()}, "~".join(x[0])))
+
+
+async def fill_chats(node: Node, tokens: dict[str, str], peers: list[tuple[str, str]]) -> None:
     """Each chat gets one message that is delivered and unread. The newest gets a page more."""
-    peers = list(add_users(node, chats, "p").items())
     for writers in peers, PAGE_MESSAGES * peers[-1:]:
-        for_each(node, list(itertools.product(writers, tokens)), lambda ask, x: ask(
-            "POST", f"conversations/@{x[1]}/messages", {"text": text()}, "~".join(x[0])))
+        write_to_each(node, writers, list(tokens))
     async with logged_in(node, tokens) as apps:
-        await asyncio.gather(*(x.receive(chats + PAGE_MESSAGES) for x in apps))
+        await asyncio.gather(*(x.receive(len(peers) + PAGE_MESSAGES) for x in apps))
         await asyncio.gather(*(x.ask("conversations", {"limit": 1}) for x in apps))
 
 
-async def start_all(node: Node, tokens: dict[str, str]) -> float:
+async def start_all(node: Node, tokens: dict[str, str], missed: int = 0) -> float:
     """Returns the bytes that an app has received."""
     async def start(name: str) -> int:
         async with turns, logged_in(node, {name: tokens[name]}) as (app,):
+            await app.receive(missed)
             rows = (await app.ask("conversations", {"limit": PAGE_ROWS}))["conversations"]
             page = await app.ask("history", {"conversation": rows[0]["conversation"],
                                              "back": True, "limit": PAGE_MESSAGES})
@@ -182,20 +186,24 @@ async def bytes_of_return(node: Node, name: str, token: str) -> int:
         return app.received
 
 
-def starts(side: Side, users: int, chats: int) -> Figures:
-    def measure(rounds: int) -> float:
+def starts(side: Side, size: Size) -> Figures:
+    def measure(rounds: int, missed: int = 0) -> float:
+        for peer in peers[len(peers) - missed:]:
+            write_to_each(node, [peer], list(tokens))
         before = settled_microseconds_of(side)
         for _ in range(rounds):
-            asyncio.run(start_all(node, tokens))
-        return (settled_microseconds_of(side) - before) / rounds / users
+            asyncio.run(start_all(node, tokens, missed))
+        return (settled_microseconds_of(side) - before) / rounds / size.starters
     node = side.add_node()
     node.start()
-    tokens = add_users(node, users)
-    asyncio.run(fill_chats(node, tokens, chats))
+    tokens = add_users(node, size.starters)
+    peers = list(add_users(node, PAGE_ROWS, "p").items())
+    asyncio.run(fill_chats(node, tokens, peers))
     settled_microseconds_of(side)
     node.end()
     node.start()
-    return {"µs after a restart": measure(1), "µs warm": measure(WARM_STARTS // users),
+    return {"µs after a restart": measure(1), "µs warm": measure(WARM_STARTS // size.starters),
+            "µs with 5 changed": measure(1, missed=5),
             "bytes": asyncio.run(start_all(node, tokens)),
             "bytes of a return": asyncio.run(bytes_of_return(node, *tokens.popitem()))}
 

@@ -21,15 +21,16 @@ from programs import built
 
 packages.install(["python3-websockets"])
 
-from app_heap import heap  # noqa: E402
+from app_heap import heap, heap_with_chats  # noqa: E402
+from app_lists import long_list  # noqa: E402
 from app_loads import Figures, Size, backend_sends, of_swarm, starts, with_everything  # noqa: E402
 
 CORES = sorted(os.sched_getaffinity(0))
 PER_CHAT = 256  # Messages. Fewer would hide the cost of indexing, ingestions and compactions.
-QUICK = Size(online=20, members=10, starters=6, many_chats=60, seconds=1)
+QUICK = Size(online=20, members=10, starters=6, seconds=1, long_list=300)
 WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
-    "start": lambda side, x: starts(side, x.starters, 50),
-    "start-many": lambda side, x: starts(side, x.starters // 3, x.many_chats),
+    "start": starts,
+    "long-list": long_list,
     "capnp": lambda side, x: of_swarm(side, x, "--users", x.online),
     "json": lambda side, x: of_swarm(side, x, "--users", x.online, "--in-json"),
     "paced": lambda side, x: of_swarm(side, x, "--users", x.members, "--in-json", "--rate", 1000),
@@ -44,6 +45,7 @@ WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "everything": lambda side, x: with_everything(side, x.members, PER_CHAT),
     "lone-all": lambda side, x: with_everything(side, 2 * x.members, 3, 800 * x.seconds),
     "heap": heap,
+    "heap-chats": heap_with_chats,
 }
 
 
