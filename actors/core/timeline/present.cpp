@@ -1,6 +1,7 @@
 #include "actors/core/timeline/present.hpp"
 
 #include "actors/core/timeline/shown_rows.hpp"
+#include "actors/core/timeline/tombstone.hpp"
 #include "schema/client/content.hpp"
 #include "schema/rows/message_row.hpp"
 
@@ -26,6 +27,19 @@ std::vector<frame> messages_of(const frame& row) {
     result.push_back(std::move(bytes));
   }
   return result;
+}
+
+bool edits_unseen(const frame& bytes, const history_view& reader) {
+  auto found = sees_all_from(reader, 1) ? std::nullopt : wire::decode_server(bytes);
+  auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
+  auto change = message != nullptr ? std::get_if<wire::revision>(&message->body) : nullptr;
+  return change != nullptr && change->kind == wire::revision_kind::edit
+         && !is_in_stay(reader, change->target);
+}
+
+frame without_unseen_edit(const frame& bytes, const history_view& reader) {
+  return edits_unseen(bytes, reader) ? tombstone_of(bytes, {wire::tombstone_kind::hidden, 0})
+                                     : bytes;
 }
 
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit,

@@ -174,6 +174,37 @@ class Timers(Pair):
         self.assertEqual(summary(self.row()), (2, 1, "later"))
 
 
+class LateJoiner(Pair, App):
+    """Ada joins after Bob's message, and he then edits it."""
+
+    def texts_of_the_edit(self, history: str) -> list[str | None]:
+        """Returns what Ada gets online, after being offline, in history, and as the last record."""
+        room = self.managed_room(self.bob, history=history)
+        seq = self.send(self.bob.token, room, "door code 4711, tpyo")
+        with self.phone(laptop := self.add_device()):
+            pass
+        self.does(self.key, f"POST rooms/{room}/members", {"members": [self.ada.id]})
+
+        def is_edit(frame: Any) -> bool:
+            x = frame.get("message", {})
+            return (x.get("conversation"), x.get("seq")) == (room, seq + 2)
+        with self.phone() as phone:
+            self.does(self.bob.token, f"PATCH conversations/{room}/messages/{seq}",
+                      {"text": "door code 4711"})
+            online = phone.frame(is_edit)["message"]
+        with self.phone(laptop) as stream:
+            offline = stream.frame(is_edit)["message"]
+        records = (online, offline, self.history(self.ada.token, room)[-1],
+                   self.listed(self.ada.token)[room]["last"])
+        return [x.get("text") for x in records]
+
+    def test_an_edit_does_not_reveal_an_earlier_message(self) -> None:
+        self.assertEqual(self.texts_of_the_edit("joined"), [None] * 4)
+
+    def test_shared_history_includes_the_edit(self) -> None:
+        self.assertEqual(self.texts_of_the_edit("shared"), ["door code 4711"] * 4)
+
+
 class Backlog(Pair, App):
     def test_only_a_backlog_above_the_limit_is_skipped(self) -> None:
         short, other = self.fill_list()[0], self.add_device()

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/delivery/delivery.hpp"
 
 #include "actors/core/net/backoff.hpp"
+#include "actors/core/timeline/present.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -15,6 +16,18 @@ namespace {
 /// Whether nothing is skipped behind `seq`, as nearly always. Then no stay has to be looked up.
 bool goes_straight_on(const list_entry& x, const device_progress& p, seq_t seq) {
   return x.box.left == 0 && seq >= x.box.joined && seq >= x.first && seq >= p.skip_to;
+}
+
+/// Only the room's row has the shared history, so such an edit is delivered from disk with that
+/// row.
+bool has_edit_outside_stays(const list_entry& x, const burst& news) {
+  if (x.box.joined <= 1 || news.messages.empty())
+    return false;
+  auto before = x.head + 1 == news.messages.front().seq ? x.head_ordinal : UINT64_MAX;
+  return std::ranges::any_of(news.messages, [&](const stored_message& y) {
+    auto is_new_message = std::exchange(before, y.ordinal) < y.ordinal;
+    return !is_new_message && edits_unseen(y.bytes, history_view::of_member(x.box, 0));
+  });
 }
 
 } // namespace
@@ -69,6 +82,7 @@ void delivery::take(const new_messages& x, list_entry& known) {
   if (known.box.left != 0)
     return;
   auto id = x.what->conversation;
+  auto needs_room_row = has_edit_outside_stays(known, *x.what);
   for (auto& message : x.what->messages) {
     auto is_own = message.sender == state_.id && message.counter != 0;
     if (is_own && message.marks_read) // Also if the head was asked for meanwhile.
@@ -90,8 +104,9 @@ void delivery::take(const new_messages& x, list_entry& known) {
     if (!to.is_ready())
       continue;
     auto& p = progress_of(to, id, known);
-    for (auto& message : x.what->messages)
-      offer(to, id, known, p, message, x.what->messages.size());
+    if (!needs_room_row)
+      for (auto& message : x.what->messages)
+        offer(to, id, known, p, message, x.what->messages.size());
     fall_behind(to, id, known, p);
     catch_up(to);
   }
@@ -208,6 +223,7 @@ void delivery::take_page(const loading_page& page, const rows& x) {
   auto stale = p.sent != page.sent; // A resend went back meanwhile.
   auto first = known.first;
   learn_first(known, x.results[1]);
+  auto view = view_of(known, x.results[1]);
   for (auto& row : x.results[0]) {
     auto stored = wire::decode_server(row.value);
     if (!stored)
@@ -215,7 +231,7 @@ void delivery::take_page(const loading_page& page, const rows& x) {
     auto& message = std::get<wire::message>(stored->body);
     offer(*to, page.conversation, known, p,
           {message.seq, message.ordinal, message.time, message.sender, message.device,
-           message.counter, row.value},
+           message.counter, without_unseen_edit(row.value, view)},
           x.results[0].size());
   }
   auto moved = p.sent != page.sent || known.first != first;

@@ -39,6 +39,17 @@ bool lacks_messages(const list_entry& x, const device_progress& p) {
   return p.acked != p.sent || next_of(x, p).value_or(UINT64_MAX) <= x.visible_head();
 }
 
+bool is_settled_for(const list_entry& x, const device_progress& p) {
+  return !lacks_messages(x, p) && (x.box.left != 0 || p.heard <= std::max(p.began, x.delivered));
+}
+
+history_view view_of(const list_entry& x, const std::vector<row>& conversation) {
+  auto room = conversation.empty() || x.box.joined <= 1
+                ? std::nullopt
+                : record::decode<record::conversation>(conversation.front().value.bytes());
+  return history_view::of_member(x.box, room ? room->shared_from : 0);
+}
+
 device_progress& progress_of(online_device& to, conversation_id id, const list_entry& x) {
   auto start = std::max(visible_begin(x.box) - 1, x.box.imported);
   auto [at, added] = to.conversations.try_emplace(id, device_progress{start, start, start});

@@ -2,6 +2,7 @@
 
 #include "actors/core/inbox/delivery/online_device.hpp"
 #include "actors/core/inbox/list/conversation_list.hpp"
+#include "actors/core/timeline/history_view.hpp"
 
 #include <optional>
 
@@ -24,6 +25,12 @@ void apply_resume(online_device& to, conversation_id id, const list_entry& x);
 
 /// Returns true unless the device has acknowledged all that it can be pushed.
 bool lacks_messages(const list_entry& x, const device_progress& p);
+
+/// Returns true if the device also needs no receipt, which a crash may have lost.
+bool is_settled_for(const list_entry& x, const device_progress& p);
+
+/// Returns what the user may read of the conversation whose row this is.
+history_view view_of(const list_entry& x, const std::vector<row>& conversation);
 
 /// How far the device is, as far as it can be there.
 device_progress& progress_of(online_device& to, conversation_id id, const list_entry& x);

@@ -4,6 +4,7 @@
 #include "actors/core/inbox/list/batched_read.hpp"
 #include "actors/core/inbox/list/list_changes.hpp"
 #include "actors/core/inbox/list/list_previews.hpp"
+#include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/recent_revisions.hpp"
 #include "actors/core/timeline/tombstone.hpp"
 #include "schema/limits/requests.hpp"
@@ -69,11 +70,16 @@ private:
     return x.resting && x.entry.box.left == 0;
   }
 
+  /// The room's shared history decides whether a member who joined later sees an edit.
+  static bool may_end_with_edit(const list_row& x) {
+    return x.entry.box.joined > 1 && x.entry.preview != x.entry.head;
+  }
+
   void add_queries(size_t i, batched_read& to) {
     auto& x = (*rows_)[i];
     add_last(i, x.entry.last_visible(), to);
     auto needs_member = options_.data || is_revised(x);
-    if (needs_member || !is_settled(x))
+    if (needs_member || !is_settled(x) || may_end_with_edit(x))
       to.add(query::of_row(keys::conversation(x.id)), found_[i].room);
     if (needs_member)
       to.add(query::of_row(keys::member(x.id, state_.id)), found_[i].member);
@@ -157,6 +163,8 @@ private:
         auto& last = found.last[0].value;
         if (!found.hidden.empty())
           last = tombstone_of(last, {wire::tombstone_kind::hidden, 0});
+        else if (x.entry.box.joined > 1)
+          last = without_unseen_edit(last, view_of(x.entry, found.room));
         shown.last = last.bytes();
       }
       shown.preview = x.preview.bytes();

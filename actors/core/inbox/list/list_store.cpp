@@ -18,11 +18,6 @@ std::vector<query> note_queries(const inbox_state& state, uint64_t shards) {
   return result;
 }
 
-/// A crash may have kept the device's cursor, and lost its receipt.
-bool is_settled_for(const list_entry& x, const device_progress& p) {
-  return !lacks_messages(x, p) && (x.box.left != 0 || p.heard <= std::max(p.began, x.delivered));
-}
-
 } // namespace
 
 std::vector<conversation_id> conversations_in(const std::vector<row>& found) {
