@@ -171,13 +171,13 @@ void delivery::announce(online_device& to, conversation_id id, const list_entry&
   // Before anything of a stay is pushed, or to somebody who has come back and may remember
   // nothing, the device is told where it goes on; again and again until it acknowledged
   // something, for it begins with whatever comes first, and if a link between nodes broke,
-  // that may be a later push.
+  // that may be a later push. A stay without a record has nothing to acknowledge.
   if (goes_straight_on(x, p, p.acked) && std::min(p.announced, known) >= x.box.joined)
     return;
   auto stay = stay_ahead(x, p);
   if (!stay
       || (p.announced >= stay->first
-          && (known >= stay->first || p.announced_at == state_.now.steady)))
+          && (known >= stay->first || stay->first > x.head || p.announced_at == state_.now.steady)))
     return;
   p.announced = stay->first;
   p.announced_at = state_.now.steady;
