@@ -160,7 +160,7 @@ public:
     result->core.limit_strangers(trouble::strangers);
     result->core.follow_format(rules.format);
     result->core.rest_eagerly();
-    result->core.run_in_cluster(x.low % 2 == 0); // Both ways to make a list current.
+    result->core.run_in_cluster(Node::is_in_cluster);
     result->core.keep_notices(rules.notices);
     return result;
   }

@@ -28,7 +28,7 @@ Figures = dict[str, float]
 Fields = dict[str, Any]
 
 AT_ONCE = 10  # Apps that start.
-WARM_STARTS = 240
+WARM_ROUNDS = 3
 PAGE_ROWS = 50
 PAGE_MESSAGES = 30
 DEFERRED = 1.2  # Seconds in which a node does the work that it has put off, such as cursors.
@@ -44,7 +44,7 @@ WEIGHTS = list(itertools.accumulate(1 / (rank + 1) for rank in range(len(WORDS))
 class Size(NamedTuple):
     online: int = 5000
     members: int = 1000
-    starters: int = 60
+    starters: int = 240
     seconds: int = 5
     long_list: int = 100_000
 
@@ -202,7 +202,7 @@ def starts(side: Side, size: Size) -> Figures:
     settled_microseconds_of(side)
     node.end()
     node.start()
-    return {"µs after a restart": measure(1), "µs warm": measure(WARM_STARTS // size.starters),
+    return {"µs after a restart": measure(1), "µs warm": measure(WARM_ROUNDS),
             "µs with 5 changed": measure(1, missed=5),
             "bytes": asyncio.run(start_all(node, tokens)),
             "bytes of a return": asyncio.run(bytes_of_return(node, *tokens.popitem()))}

@@ -184,6 +184,30 @@ void inbox::take_while_ending(const inbox_event& x) {
 void inbox::step(inbox_event event, moment now, actions& out) {
   state_.now = now;
   state_.out = &out;
+  handle(event);
+  finish_empty_commits();
+}
+
+void inbox::step(const committed& event, moment now, actions& out) {
+  state_.now = now;
+  state_.out = &out;
+  handle(event);
+  finish_empty_commits();
+}
+
+void inbox::step(const rows& event, moment now, actions& out) {
+  state_.now = now;
+  state_.out = &out;
+  handle(event);
+  finish_empty_commits();
+}
+
+void inbox::finish_empty_commits() {
+  while (auto done = io_.empty_commits())
+    handle(*done);
+}
+
+void inbox::handle(inbox_event& event) {
   if (end_.has_begun() && !failed())
     return take_while_ending(event);
   if (!failed() && !std::holds_alternative<tick>(event) && !(loaded_ && is_ready(event))) {
@@ -199,9 +223,7 @@ void inbox::step(inbox_event event, moment now, actions& out) {
   go_on();
 }
 
-void inbox::step(const committed& event, moment now, actions& out) {
-  state_.now = now;
-  state_.out = &out;
+void inbox::handle(const committed& event) {
   io_.take(event);
   if (event.code != ec::none)
     fail(event.code);
@@ -210,9 +232,7 @@ void inbox::step(const committed& event, moment now, actions& out) {
   go_on();
 }
 
-void inbox::step(const rows& event, moment now, actions& out) {
-  state_.now = now;
-  state_.out = &out;
+void inbox::handle(const rows& event) {
   if (failed() || !io_.expects(event))
     return;
   if (event.code != ec::none && !io_.may_fail(event))

@@ -79,7 +79,8 @@ public:
     state_.strangers = x;
   }
 
-  /// Before start(): rooms may run on other nodes, so that a request can overtake their news.
+  /// Before start(). In a cluster, a request can overtake the news of a room, and another node may
+  /// have become the leader.
   void run_in_cluster(bool yes) noexcept {
     state_.in_cluster = yes;
   }
@@ -159,6 +160,10 @@ private:
   rare_parts& rare();
   system_state& system();
 
+  void handle(inbox_event& event);
+  void handle(const committed& event);
+  void handle(const rows& event);
+  void finish_empty_commits();
   void go_on();
   void take_early_events();
   bool has_policy(const waiting_request& x);

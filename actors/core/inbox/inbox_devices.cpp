@@ -193,6 +193,8 @@ void inbox::on(const detach& x) {
     return;
   effect change;
   cursors_.put(change, *gone);
+  if (state_.devices.size() == 1)
+    rests_.note_held(*gone);
   presence_.forget(*gone);
   sessions_.end(change, gone->id);
   state_.devices.erase(state_.devices.begin() + (gone - state_.devices.data()));

@@ -4,8 +4,6 @@
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
 
-#include <span>
-
 namespace parley::core {
 
 inbox_io::inbox_io(inbox_state& state, writer_id writer)
@@ -93,28 +91,26 @@ void inbox_io::check_jwt(std::string token, std::string name,
 // -- writing --------------------------------------------------------------------------------
 
 void inbox_io::commit(effect what, std::function<void()> then) {
-  commit(std::move(what), std::move(then), false);
+  commit(std::move(what), std::move(then), append_mode{});
+}
+
+void inbox_io::commit_in_background(effect what, std::function<void()> then) {
+  commit(std::move(what), std::move(then), {.may_wait = true});
 }
 
 void inbox_io::commit_for(const waiting_request& x, effect what, std::function<void()> then,
                           bool may_wait) {
-  commit(std::move(what), std::move(then), false);
-  state_.out->appends.back().may_wait = may_wait;
+  commit(std::move(what), std::move(then), {.may_wait = may_wait});
   concerned_.push_back({appends_, {x.from->session, x.what.number}});
 }
 
 void inbox_io::write_droppable(effect what) {
-  commit(std::move(what), [] {}, true);
+  commit(std::move(what), [] {}, {.droppable = true, .may_wait = true});
 }
 
 void inbox_io::write_lazily(effect what) {
-  if (what.empty())
-    return;
-  auto& all = state_.out->appends;
-  auto first = all.size();
-  append_in_parts(std::move(what), true);
-  for (auto& x : std::span{all}.subspan(first))
-    x.lazy = true;
+  if (!what.empty())
+    append_in_parts(std::move(what), {.droppable = true, .lazy = true});
 }
 
 void inbox_io::tell_webhooks(event_type type, facts what, conversation_id in,
@@ -149,30 +145,33 @@ void inbox_io::add_events(effect& to, std::function<void()>& then) {
   };
 }
 
-void inbox_io::commit(effect what, std::function<void()> then, bool droppable) {
-  if (!events_.empty() && !droppable)
+void inbox_io::commit(effect what, std::function<void()> then, append_mode mode) {
+  if (!events_.empty() && !mode.droppable)
     add_events(what, then);
-  append_in_parts(std::move(what), droppable);
+  if (!what.empty() || durable_ != appends_ || state_.in_cluster || state_.failed())
+    append_in_parts(std::move(what), mode);
   in_flight_.push_back({appends_, std::move(then)});
 }
 
-void inbox_io::append_in_parts(effect&& what, bool droppable) {
+void inbox_io::append_in_parts(effect&& what, append_mode mode) {
   if (what.weight() > limits::append_bytes) {
     effect part;
     for (auto& row : std::exchange(what, {}).rows) {
       if (!part.rows.empty()
           && part.weight() + weight_of_row(row.value.size_bytes()) > limits::append_bytes)
-        append(std::exchange(part, {}), droppable);
+        append(std::exchange(part, {}), mode);
       part.put(row.key, std::move(row.value));
     }
     what = std::move(part);
   }
-  append(std::move(what), droppable);
+  append(std::move(what), mode);
 }
 
-void inbox_io::append(effect&& what, bool droppable) {
-  state_.out->appends.push_back(
-    {shard_of(state_.id), state_.epoch, writer_, ++appends_, std::move(what), droppable});
+void inbox_io::append(effect&& what, append_mode mode) {
+  auto& added = state_.out->appends.emplace_back(parley::append{
+    shard_of(state_.id), state_.epoch, writer_, ++appends_, std::move(what), mode.droppable});
+  added.may_wait = mode.may_wait;
+  added.lazy = mode.lazy;
 }
 
 // -- answering ------------------------------------------------------------------------------
@@ -200,6 +199,7 @@ void inbox_io::refuse(const waiting_request& x, const complaint& why) {
 // -- what follows ---------------------------------------------------------------------------
 
 void inbox_io::take(const committed& x) {
+  durable_ = std::max(durable_, x.upto);
   while (!concerned_.empty() && concerned_.front().append <= x.upto)
     concerned_.pop_front();
   while (!in_flight_.empty() && in_flight_.front().first <= x.upto) {

@@ -58,7 +58,10 @@ public:
   void commit_for(const waiting_request& x, effect what, std::function<void()> then,
                   bool may_wait = false);
 
-  /// Writes what a later life finds out again, if the disk takes nothing now.
+  /// The same for work that no request waits for: it shares a sync with other appends.
+  void commit_in_background(effect what, std::function<void()> then);
+
+  /// Writes in the background what a later life finds out again, if the disk takes nothing now.
   void write_droppable(effect what);
 
   /// Writes such rows with lazy appends: idle() does not wait for them.
@@ -92,6 +95,14 @@ public:
     return std::ranges::count(elsewhere_, x.token) != 0;
   }
 
+  /// An empty commit needs no append on a single node if all earlier ones are durable. Returns the
+  /// event that completes such commits, which the inbox takes at the end of the step.
+  std::optional<committed> empty_commits() const {
+    return !in_flight_.empty() && in_flight_.front().first <= durable_
+             ? std::optional{committed{durable_}}
+             : std::nullopt;
+  }
+
   void take(const committed& x);
   void take(const rows& x);
   void take(const hashed& x);
@@ -121,14 +132,22 @@ private:
     asker who;
   };
 
-  void append(effect&& what, bool droppable);
-  void append_in_parts(effect&& what, bool droppable);
+  /// See `append` for the fields.
+  struct append_mode {
+    bool droppable = false;
+    bool may_wait = false;
+    bool lazy = false;
+  };
+
+  void append(effect&& what, append_mode mode);
+  void append_in_parts(effect&& what, append_mode mode);
   void add_events(effect& to, std::function<void()>& then);
-  void commit(effect what, std::function<void()> then, bool droppable);
+  void commit(effect what, std::function<void()> then, append_mode mode);
 
   inbox_state& state_;
   writer_id writer_;
   uint64_t appends_ = 0;
+  uint64_t durable_ = 0; ///< The last append that the journal has confirmed.
   uint64_t tokens_;
   fifo<std::pair<uint64_t, std::function<void()>>> in_flight_;
   std::vector<row> events_; ///< For the next append.

@@ -52,6 +52,7 @@ void inbox::on(const membership_change& x) {
   box.imported = headstart.delivered;
   box.large = false; // The room may have shrunk.
   known.preview_upto = 0;
+  known.held_by = {};
   if (moves) { // Worth showing.
     box.since = state_.now.wall;
     box.settings.hidden_below = 0;

@@ -313,6 +313,8 @@ void room::decide_rest(const ask_rest& x) {
                       && state_.conversation->revisions + member->hides == x.revisions;
   if (is_small && !is_unchanged)
     return;
+  log_.flush();
+  log_.building().may_wait = true;
   if (is_small) {
     state_.members.begin_rest(user, log_.rows());
     log_.building().resting.push_back(user);

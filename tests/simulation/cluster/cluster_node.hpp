@@ -22,6 +22,8 @@ namespace parley::simulation {
 /// order, as CAF promises, and all others mix.
 class cluster_node {
 public:
+  static constexpr bool is_in_cluster = true;
+
   /// `map` is what its operator says on its first start.
   cluster_node(cluster_world& world, node_id id, const cluster_map& map);
 

@@ -33,6 +33,8 @@ struct faults {
 /// the same two stay in order, as CAF promises; all others mix.
 class simulated_node final : public server {
 public:
+  static constexpr bool is_in_cluster = false;
+
   simulated_node(uint64_t seed, faults what);
 
   /// An account with a token, as an import leaves it.

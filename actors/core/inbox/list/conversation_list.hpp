@@ -49,6 +49,8 @@ struct list_entry {
   time_us rest_ticket = 0; ///< The open request for a rest. A change withdraws it.
   seq_t preview = 0;       ///< The user can see no message after this one ...
   seq_t preview_upto = 0;  ///< ... up to this seq.
+  device_id held_by;       ///< The device that disconnected last had all records ...
+  seq_t held_upto = 0;     ///< ... up to this seq.
 
   /// Takes the room's count of revisions and its first seq. Returns true if either has risen.
   bool learn_changes(uint64_t count, seq_t kept_from) noexcept {

@@ -33,6 +33,16 @@ void conversation_rests::plan_in(std::chrono::microseconds delay) {
     due_at_ = std::min(due_at_, state_.now.steady + delay);
 }
 
+void conversation_rests::note_held(const online_device& by) {
+  if (!by.is_ready() || !is_allowed())
+    return;
+  for (auto& [id, p] : by.conversations)
+    if (auto& x = state_.list.at(id); x.head_known && is_settled_for(x, p)) {
+      x.held_by = by.id;
+      x.held_upto = x.head;
+    }
+}
+
 void conversation_rests::after_session() {
   wants_all_ = is_allowed() && std::ranges::any_of(state_.list, [this](auto& x) {
                  return may_rest(x.first, x.second);
@@ -188,7 +198,7 @@ void conversation_rests::request(const std::vector<conversation_id>& which) {
     at->second.rest_ticket = ticket;
     state_.account->list_index.shards |= uint64_t{1} << shard_of(id).value;
   }
-  io_.commit(std::move(marks), [this, which, ticket] {
+  io_.commit_in_background(std::move(marks), [this, which, ticket] {
     --pass_->counting;
     pass_->ends_at = state_.now.steady + limits::ask_again_after;
     for (auto id : which) {

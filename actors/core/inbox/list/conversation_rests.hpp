@@ -34,6 +34,9 @@ public:
     is_eager_ = true;
   }
 
+  /// The last device is about to leave. Its next login need not check the rests of what it holds.
+  void note_held(const online_device& by);
+
   /// The last device has left.
   void after_session();
 

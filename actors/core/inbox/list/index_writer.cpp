@@ -137,7 +137,8 @@ void index_writer::put_rest(conversation_id id, list_entry& x, effect& to) {
   for (auto& device : account.devices) {
     if (auto start = start_of(x.box, device.id, device.seeded_at); start != 0)
       rest.starts.push_back({device.id, start});
-    if (state_.is_online(device.id))
+    auto has_all = x.held_by == device.id && x.held_upto == x.head;
+    if (state_.is_online(device.id) || (has_all && device.checked_upto + 1 == rest.number))
       device.checked_upto = rest.number;
   }
   replace(id, state_.indexed_rest(x.box), &rest, to);

@@ -96,7 +96,7 @@ void list_store::read(std::vector<query> queries, std::function<void(const rows&
 
 void list_store::write(effect change, continuation then) {
   ++writes_;
-  io_.commit(std::move(change), [this, then = std::move(then)] {
+  io_.commit_in_background(std::move(change), [this, then = std::move(then)] {
     --writes_;
     then();
   });
