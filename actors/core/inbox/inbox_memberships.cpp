@@ -12,6 +12,28 @@
 
 namespace parley::core {
 
+namespace {
+
+/// Finds out whether new records have changed a row by more than adding to it.
+class row_watch {
+public:
+  explicit row_watch(const list_entry& x)
+      : read_(x.box.read_seq), had_unread_(x.behind() != 0), was_hidden_(x.hidden()) {
+    // nop
+  }
+
+  bool needs_push(const list_entry& now) const noexcept {
+    return (had_unread_ && now.box.read_seq != read_) || (was_hidden_ && !now.hidden());
+  }
+
+private:
+  seq_t read_;
+  bool had_unread_;
+  bool was_hidden_;
+};
+
+} // namespace
+
 void inbox::on(const membership_change& x) {
   state_.use();
   auto confirm = [this, to = shard_of(x.conversation),
@@ -187,10 +209,14 @@ void inbox::forget_past(conversation_id id) {
 }
 
 void inbox::on(const new_messages& x) {
-  if (auto at = state_.list.find(x.what->conversation); at != state_.list.end())
-    delivery_.take(x, at->second);
-  else
-    activate_for_devices(x.what->conversation);
+  auto at = state_.list.find(x.what->conversation);
+  if (at == state_.list.end())
+    return activate_for_devices(x.what->conversation);
+  auto& [id, known] = *at;
+  row_watch before{known};
+  delivery_.take(x, known);
+  if (before.needs_push(known))
+    list_.push_soon(id);
 }
 
 /// The head is asked for only when a request needs it, because a large room tells many inboxes.
@@ -209,18 +235,24 @@ void inbox::activate_for_devices(conversation_id id) {
 }
 
 void inbox::on(const head& x) {
-  auto had_head = state_.list.is_active(x.conversation) && state_.list.at(x.conversation).head != 0;
+  auto at = state_.list.find(x.conversation);
+  if (at == state_.list.end())
+    return;
+  auto had_head = at->second.head != 0;
+  row_watch before{at->second};
   auto known = heads_.take(x);
   if (known == nullptr)
     return;
-  if (known->learn_changes(x.revisions, x.first) && had_head)
-    list_.push_soon(x.conversation); // The room's own news may have been lost.
+  auto has_changed = known->learn_changes(x.revisions, x.first); // Its news may have been lost.
   if (x.has_own) { // Also a second time: the first may have answered an earlier question.
     known->own_known = true;
     known->own_upto = std::max(known->own_upto, x.seq);
     cursors_.note_own(x.conversation, *known, x.own_seq, x.own_ordinal);
     receipts_.compare(x.conversation, *known, x.told);
   }
+  if (had_head && (has_changed || before.needs_push(*known)))
+    list_.push_soon(x.conversation);
+  list_.expect_end_of_mute(*known);
   heads_.settle(x.conversation);
 }
 

@@ -110,6 +110,16 @@ class RowUpdates(Pair, App):
             phone.ask("send", to=self.room, text="mine", unseen_from=second)
             self.update(phone, 1, 0, "mine")
 
+    def test_a_row_follows_an_own_reaction_elsewhere_and_the_return_of_a_hidden_row(self) -> None:
+        seq, = self.say("one", mentions=[self.ada.name])
+        with self.phone(row_updates=True) as phone:
+            self.does(self.ada.token, f"PUT {self.messages}/{seq}/reactions?reaction=yes")
+            self.assertEqual(self.update(phone, 0, 0, "one")["unread"], 0)
+            self.does(self.ada.token, f"PATCH conversations/{self.room}", {"hidden": True})
+            self.assertEqual(self.update(phone, 0, 0, "one", hidden=True)["total"], 0)
+            self.say("two")
+            self.assertEqual(self.update(phone, 1, 0, "two", hidden=False)["total"], 1)
+
     def test_a_row_and_the_totals_follow_a_block_and_a_read_elsewhere(self) -> None:
         seq, = self.say("one", mentions=[self.ada.name])
         with self.phone(row_updates=True) as phone:
@@ -163,6 +173,23 @@ class Timers(Pair):
             self.operate("POST dev/clock", {"seconds": 6000})
             self.update(phone, 1, 0, "three")
         self.assertEqual(self.row()["kept_from"], kept)
+
+    def test_the_totals_follow_the_end_of_a_mute(self) -> None:
+        self.say("one")
+        self.does(self.ada.token, f"PATCH conversations/{self.room}",
+                  {"muted_until": (int(time.time()) + 600) * 1_000_000})
+        with self.phone(row_updates=True) as phone:
+            self.operate("POST dev/clock", {"seconds": 601})
+            push = self.update(phone, 1, 0, "one")
+            self.assertEqual((push["unread"], push["muted_unread"]), (1, 0))
+
+    def test_an_empty_chat_is_announced_once(self) -> None:
+        with self.phone() as phone:
+            self.does(self.ada.token, f"POST conversations/@{self.bob.name}/scheduled",
+                      {"at": (int(time.time()) + 600) * 1_000_000, "text": "later"})
+            for _ in range(3):
+                phone.ask("conversations", with_cursor=True)
+            self.assertEqual([x["kind"] for x in pushes(phone, "conversation")].count("direct"), 1)
 
     def test_a_scheduled_message_reads_nothing(self) -> None:
         self.say("before")

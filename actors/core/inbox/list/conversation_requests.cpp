@@ -140,6 +140,7 @@ void conversation_requests::put_box(effect& change, conversation_id id) {
   known.box.stamp.digest = 0; // Devices may see this state, also if the next change undoes it.
   state_.put_mailbox(change, id);
   list_.push_soon(id);
+  list_.expect_end_of_mute(known);
 }
 
 void conversation_requests::tell_devices(conversation_id id, session_id except) {

@@ -162,15 +162,35 @@ void list_answers::decide(const waiting_request& x, const wire::query_rooms& bod
 
 // -- row updates ------------------------------------------------------------------------------
 
+bool list_answers::has_row_updates() const {
+  return std::ranges::any_of(state_.devices, [](auto& x) { return x.who->row_updates; });
+}
+
+void list_answers::expect_end_of_mute(const list_entry& x) {
+  if (x.box.is_muted(state_.now.trusted()) && !state_.devices.empty())
+    unmute_at_ = std::min(unmute_at_, x.box.settings.muted_until);
+}
+
+void list_answers::push_unmuted() {
+  auto since = std::exchange(unmute_at_, wire::for_ever);
+  for (auto& [id, x] : state_.list)
+    if (x.box.is_muted(state_.now.trusted()))
+      expect_end_of_mute(x);
+    else if (x.box.settings.muted_until >= since)
+      push_soon(id);
+}
+
 void list_answers::push_soon(conversation_id id) {
-  if (std::ranges::none_of(state_.devices, [](auto& x) { return x.who->row_updates; }))
+  if (!has_row_updates())
     return;
   to_push_.insert(id);
   push_at_ = std::min(push_at_, state_.now.steady + limits::row_updates_every);
 }
 
 void list_answers::tick() {
-  if (state_.now.steady < deadline())
+  if (state_.now.trusted() >= unmute_at_)
+    push_unmuted();
+  if (is_pushing_ || state_.now.steady < push_at_)
     return;
   std::vector<conversation_id> which;
   while (!to_push_.empty() && which.size() < limits::page_rows)

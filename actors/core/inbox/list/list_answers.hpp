@@ -37,9 +37,14 @@ public:
   /// The counts or the preview of a conversation may have changed.
   void push_soon(conversation_id id);
 
+  /// The end of a timed mute changes the totals, so the row is pushed then.
+  void expect_end_of_mute(const list_entry& x);
+
   void tick();
   std::chrono::microseconds deadline() const noexcept {
-    return is_pushing_ ? never : push_at_;
+    auto next = is_pushing_ ? never : push_at_;
+    return unmute_at_ == wire::for_ever ? next
+                                        : std::min(next, state_.now.look_at_timer(unmute_at_));
   }
 
 private:
@@ -50,6 +55,8 @@ private:
   void answer(const waiting_request& x, const list_selection& found,
               const std::shared_ptr<const list_changes>& changes);
   void add_totals(const list_selection& found, bool of_shown, wire::conversations_page& to) const;
+  bool has_row_updates() const;
+  void push_unmuted();
   void push_rows(const std::vector<conversation_id>& which, std::vector<uint64_t> tenants);
   void push_page(uint64_t tenant, const wire::conversations_page& page);
 
@@ -63,6 +70,7 @@ private:
   rate_limit wide_rate_;
   std::set<conversation_id> to_push_;
   std::chrono::microseconds push_at_ = never;
+  time_us unmute_at_ = wire::for_ever; ///< The next end of a timed mute.
   bool is_pushing_ = false;
 };
 
