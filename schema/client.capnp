@@ -1621,6 +1621,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       # The seq of an earlier message that has more reactions and ballots than one batch takes. This
       # entry comes first in its batch, has only further ones, `sender`, `time` and an empty `text`,
       # and takes no seq itself.
+      keepsUnread @14 :Bool $optional;
+      # The message is not unread for its sender, even if it follows their `unreadFrom`.
     }
 
     struct Reacted $json("ImportedReaction") {
@@ -3357,7 +3359,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     total @2 :UInt32;
     # The number of conversations on all pages of this list.
     unread @3 :UInt64;
-    # The number of unread messages in all conversations that are shown and not muted.
+    # The number of unread messages in all conversations that are shown and not muted. Only the
+    # list `shown` has this and the other counts.
     mutedUnread @4 :UInt64;
     # The number of unread messages in all conversations that are shown and muted.
     mentions @5 :UInt32;

@@ -1142,6 +1142,7 @@ struct imported_message {
   std::string_view picture{}; ///< The picture of its link preview.
   uint32_t remind = 0;        ///< A reminder is due so many seconds after `time`.
   seq_t continues = 0;        ///< It has only further reactions and ballots for that message.
+  bool keeps_unread = false;
 
   /// Returns how many seqs the message takes with its edit, its reactions and its ballots.
   seq_t seqs() const noexcept {

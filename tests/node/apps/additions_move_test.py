@@ -199,6 +199,13 @@ class Additions(Transfers):
                          ["own", "apart", "new"])
         self.assertEqual((self.row()["unread"], self.row()["mentions"]), (2, 0))
 
+    def test_an_own_message_that_read_nothing_is_not_unread_after_a_move(self) -> None:
+        self.make_room()
+        seq = self.send(self.ada, self.room, "question")
+        self.send(self.bob, self.room, "written offline", unseen_from=seq)
+        self.move()
+        self.assertEqual(self.row()["unread"], 1)
+
     def test_parleyctl_and_the_node_refuse_what_does_not_fit(self) -> None:
         note = {"name": "a", "data": {}}
         wrong: list[tuple[str, Line]] = [

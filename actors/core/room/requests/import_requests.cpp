@@ -54,7 +54,9 @@ std::string stored_data(std::string_view x) {
 }
 
 shown_in where_shown(const wire::imported_message& x) {
-  return x.apart ? shown_in::thread : shown_in::timeline;
+  if (x.apart)
+    return shown_in::thread;
+  return x.keeps_unread ? shown_in::late : shown_in::timeline;
 }
 
 } // namespace
@@ -419,6 +421,9 @@ void import_requests::put_message(const wire::imported_message& x, bool is_root)
     }
     auto content = put_mentions(from.user, as_stored(from, x.content), x.apart);
     log_.store(from, 0, content, x.time, where_shown(x));
+    if (where_shown(x) == shown_in::late && room_.rules.format >= record::format_with_list_index)
+      log_.rows().put(keys::uncounted(room_.id, from.user, seq),
+                      record::encode(record::counter{1}));
     if (x.edited)
       of.now.edits.push_back(put_edit(from, content, x.time, where_shown(x)));
     import_additions(room_, log_, seq, x, of);

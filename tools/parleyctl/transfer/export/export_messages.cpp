@@ -183,6 +183,7 @@ private:
     put_flag(line, "pinned", pinned_.contains(x.seq));
     put_flag(line, "edited", now.edited != 0);
     put_flag(line, "apart", x.apart && line.contains("thread"));
+    put_flag(line, "keeps_unread", x.keeps_unread);
     put_additions(line, now);
     if (std::ranges::any_of(now.annotations, &wire::annotation::picture))
       put_text(line, "picture", picture_of(node_, id_, x.seq));

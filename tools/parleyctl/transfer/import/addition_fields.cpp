@@ -71,6 +71,7 @@ void read_additions(wire::fields& in, message_line& out) {
   }
   out.extra.also_in_room = in.get<bool>("also_in_room");
   out.apart = in.get<bool>("apart");
+  out.keeps_unread = in.get<bool>("keeps_unread");
   out.poll_ended = in.get<bool>("poll_ended");
   for (auto& one : in.list("annotations"))
     out.annotations.push_back(read_annotation(one));

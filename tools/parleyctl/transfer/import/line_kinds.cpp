@@ -263,6 +263,7 @@ wire::imported_message message_line::for_batch() const {
   wire::imported_message result{sender, time,    {kind, body}, reactions, pinned,
                                 edited, deleted, annotations,  ballots,   poll_ended,
                                 apart,  picture, remind};
+  result.keeps_unread = keeps_unread;
   if (extra.thing.index() != 0 || extra.interrupted || extra.is_composed())
     result.content.extra = std::make_shared<const wire::content_extra>(extra);
   return result;

@@ -59,6 +59,7 @@ struct message_line {
   bool edited = false;
   bool poll_ended = false;
   bool apart = false;
+  bool keeps_unread = false;
   bool deleted = false; ///< Then `sender` may be empty.
   seq_t seq = 0;
 

@@ -624,7 +624,7 @@ export const ClientFrame_ImportBatch_Ban: Struct<ClientFrame_ImportBatch_Ban> =
 export interface ClientFrame_ImportBatch_Entry {
   sender: string; time: bigint; content: Content; reactions: ClientFrame_ImportBatch_Reacted[]; pinned: boolean;
   edited: boolean; deleted: boolean; annotations: Annotation[]; ballots: ClientFrame_ImportBatch_Ballot[];
-  poll_ended: boolean; apart: boolean; picture: Uint8Array; remind: number; continues: bigint;
+  poll_ended: boolean; apart: boolean; picture: Uint8Array; remind: number; continues: bigint; keeps_unread: boolean;
 }
 export const ClientFrame_ImportBatch_Entry: Struct<ClientFrame_ImportBatch_Entry> =
   struct(3, 6, 0, () => [
@@ -632,13 +632,13 @@ export const ClientFrame_ImportBatch_Entry: Struct<ClientFrame_ImportBatch_Entry
     ["reactions", { list: ClientFrame_ImportBatch_Reacted }, 2], ["pinned", "Bool", 64], ["edited", "Bool", 65],
     ["deleted", "Bool", 66], ["annotations", { list: Annotation }, 3],
     ["ballots", { list: ClientFrame_ImportBatch_Ballot }, 4], ["poll_ended", "Bool", 67], ["apart", "Bool", 68],
-    ["picture", "Data", 5], ["remind", "Uint32", 3], ["continues", "BigUint64", 2],
+    ["picture", "Data", 5], ["remind", "Uint32", 3], ["continues", "BigUint64", 2], ["keeps_unread", "Bool", 69],
   ], {
     sender: { required: true, form: "name" }, time: { required: true }, content: { flat: true },
     reactions: { optional: true }, pinned: { optional: true }, edited: { optional: true }, deleted: { optional: true },
     annotations: { optional: true }, ballots: { optional: true }, poll_ended: { optional: true },
     apart: { optional: true }, picture: { optional: true, form: "base64" }, remind: { optional: true },
-    continues: { optional: true },
+    continues: { optional: true }, keeps_unread: { optional: true },
   });
 
 export interface ClientFrame_ImportBatch_Reacted {

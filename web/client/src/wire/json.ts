@@ -1185,7 +1185,10 @@ export type ConversationsPage = {
   conversations: Conversation[];
   /** The number of conversations on all pages of this list. */
   total: number;
-  /** The number of unread messages in all conversations that are shown and not muted. */
+  /**
+   * The number of unread messages in all conversations that are shown and not muted. Only the list `shown` has this and
+   * the other counts.
+   */
   unread: number;
   /** The number of unread messages in all conversations that are shown and muted. */
   muted_unread: number;
@@ -2262,6 +2265,8 @@ export type ImportedMessageInput = {
    * its batch, has only further ones, `sender`, `time` and an empty `text`, and takes no seq itself.
    */
   continues?: number;
+  /** The message is not unread for its sender, even if it follows their `unread_from`. */
+  keeps_unread?: boolean;
 };
 
 /** A reaction from another system. It gets the time of its message. */

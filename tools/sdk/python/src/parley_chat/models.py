@@ -923,7 +923,8 @@ class ConversationsPage(Model):
     total: int
     """The number of conversations on all pages of this list."""
     unread: int
-    """The number of unread messages in all conversations that are shown and not muted."""
+    """The number of unread messages in all conversations that are shown and not muted. Only the
+    list `shown` has this and the other counts."""
     muted_unread: int
     """The number of unread messages in all conversations that are shown and muted."""
     mentions: int
@@ -1629,6 +1630,8 @@ class ImportedMessageInput(Model):
     """The seq of an earlier message that has more reactions and ballots than one batch takes.
     This entry comes first in its batch, has only further ones, `sender`, `time` and an empty
     `text`, and takes no seq itself."""
+    keeps_unread: bool | None = None
+    """The message is not unread for its sender, even if it follows their `unread_from`."""
 
 
 class ImportedReactionInput(Model):

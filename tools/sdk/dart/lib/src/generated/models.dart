@@ -743,7 +743,8 @@ final class ConversationsPage extends Model {
   List<Conversation> get conversations => readList(json['conversations'], (x) => Conversation.fromJson(x as Json));
   /// The number of conversations on all pages of this list.
   int get total => json['total'] as int;
-  /// The number of unread messages in all conversations that are shown and not muted.
+  /// The number of unread messages in all conversations that are shown and not muted. Only the list `shown` has
+  /// this and the other counts.
   int get unread => json['unread'] as int;
   /// The number of unread messages in all conversations that are shown and muted.
   int get mutedUnread => json['muted_unread'] as int;

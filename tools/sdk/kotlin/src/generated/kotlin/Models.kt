@@ -1521,7 +1521,10 @@ data class ConversationsPage(
     val conversations: List<Conversation>,
     /** The number of conversations on all pages of this list. */
     val total: Long,
-    /** The number of unread messages in all conversations that are shown and not muted. */
+    /**
+     * The number of unread messages in all conversations that are shown and not muted. Only the list `shown`
+     * has this and the other counts.
+     */
     val unread: Long,
     /** The number of unread messages in all conversations that are shown and muted. */
     @SerialName("muted_unread") val mutedUnread: Long,
@@ -2338,6 +2341,8 @@ data class ImportedMessageInput @JvmOverloads constructor(
      * first in its batch, has only further ones, `sender`, `time` and an empty `text`, and takes no seq itself.
      */
     var continues: Long? = null,
+    /** The message is not unread for its sender, even if it follows their `unread_from`. */
+    @SerialName("keeps_unread") var keepsUnread: Boolean? = null,
 )
 
 /** A reaction from another system. It gets the time of its message. */

@@ -771,7 +771,8 @@ public struct ConversationsPage: JSONRecord {
     public var conversations: [Conversation] { field("conversations") }
     /// The number of conversations on all pages of this list.
     public var total: Int { field("total") }
-    /// The number of unread messages in all conversations that are shown and not muted.
+    /// The number of unread messages in all conversations that are shown and not muted. Only the list `shown` has
+    /// this and the other counts.
     public var unread: Int { field("unread") }
     /// The number of unread messages in all conversations that are shown and muted.
     public var mutedUnread: Int { field("muted_unread") }
