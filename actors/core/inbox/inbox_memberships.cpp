@@ -93,6 +93,7 @@ void inbox::on(const membership_change& x) {
   } else if (goes_on) { // The ordinal of the end was made up; that of the cursor is true.
     known.head = box.read_seq;
     known.head_ordinal = box.read_ordinal;
+    known.counted = {};
   } else if (box.left != 0 && box.kind != wire::conversation_kind::direct) {
     box.read_seq = std::max(box.read_seq, headstart.read);
   }

@@ -363,6 +363,19 @@ class Resting(Pair, App):
             self.send(self.bob.token, self.rooms[3], "g")
             self.assertCountEqual([x["text"] for x in stream.pushed("g")], "abcdefg")
 
+    def test_a_recalled_message_does_not_count_after_a_block_has_ended(self) -> None:
+        to_ada = f"conversations/@{self.ada.name}/messages"
+        sent = [self.does(self.bob.token, f"POST {to_ada}", {"text": x}) for x in "ab"][-1]
+        self.does(self.bob.token, f"DELETE {to_ada}/{sent['seq']}")
+        with self.phone() as phone:
+            self.does(self.ada.token, f"POST contacts/@{self.bob.name}/block")
+            self.acknowledge(phone)
+        self.wait_for_rests(self.ada.name, ROOMS + 1)
+        self.does(self.ada.token, f"POST contacts/@{self.bob.name}/unblock")
+        row = wait_for(lambda: [x for x in self.listed(self.ada.token).values()
+                                if x["kind"] == "direct" and not x["last_seq"]])[0]
+        self.assertEqual(row["unread"], 1)
+
     def test_a_search_finds_messages_of_resting_conversations(self) -> None:
         self.send(self.bob.token, self.rooms[0], "not so old")
         for _ in range(2):
