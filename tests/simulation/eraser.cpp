@@ -2,8 +2,31 @@
 
 #include "schema/identity.hpp"
 #include "schema/keys.hpp"
+#include "schema/peer/raft_message.hpp"
+#include "schema/rows/effect_codec.hpp"
+
+#include <algorithm>
 
 namespace parley::simulation {
+
+namespace {
+
+/// A later report writes a case's evidence again, so a new log entry may contain it.
+bool has_text_outside_evidence(std::string_view at, std::string_view value,
+                               const std::string& text) {
+  if (static_cast<uint8_t>(at[0]) < shard_count)
+    return at[1] != 'E' && has_text(value, text);
+  auto entry = at[1] == 'l' ? raft::decode_entry(value) : std::nullopt;
+  auto is_command = entry && entry->kind == raft::entry_kind::command;
+  auto change = is_command ? decode_effects(frame{entry->data}) : std::nullopt;
+  if (!change)
+    return has_text(value, text);
+  return std::ranges::any_of(change->rows, [&text](const row& x) {
+    return x.key.bytes()[1] != 'E' && has_text(x.value.bytes(), text);
+  });
+}
+
+} // namespace
 
 std::string traces_of(const std::set<std::string>& texts, const store& disk, bool logs) {
   std::string why;
@@ -11,7 +34,7 @@ std::string traces_of(const std::set<std::string>& texts, const store& disk, boo
   (void)disk.scan({key{}.byte(0), end}, [&](std::string_view at, std::string_view value) {
     auto of_shard = static_cast<uint8_t>(at[0]) < shard_count;
     for (auto& text : texts)
-      if ((!of_shard || at[1] != 'E') && has_text(value, text))
+      if (has_text_outside_evidence(at, value, text))
         why += "'" + text + "' is in " + (of_shard ? "a row " : "a node's row ") + at[1] + "\n";
     return true;
   });
