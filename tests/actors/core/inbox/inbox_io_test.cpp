@@ -6,6 +6,7 @@ using namespace parley;
 BOOST_FIXTURE_TEST_SUITE(inbox_io_test, testing::inbox_parts)
 
 BOOST_AUTO_TEST_CASE(what_follows_a_write_follows_when_it_is_durable_and_in_order) {
+  state.in_cluster = true;
   std::string done;
   io.commit({}, [&done] { done += "a"; });
   io.commit({}, [&done] { done += "b"; });
@@ -16,6 +17,22 @@ BOOST_AUTO_TEST_CASE(what_follows_a_write_follows_when_it_is_durable_and_in_orde
   BOOST_TEST(!io.idle());
   io.take(committed{3, ec::none});
   BOOST_TEST(done == "abc");
+  BOOST_TEST(io.idle());
+}
+
+BOOST_AUTO_TEST_CASE(on_a_single_node_an_empty_commit_waits_only_for_earlier_writes) {
+  io.commit({}, [] {});
+  BOOST_TEST(out.appends.empty());
+  io.take(io.empty_commits().value_or(committed{}));
+  BOOST_TEST(io.idle());
+
+  effect cursor;
+  cursor.put(keys::cursor(ada, {1}, chat), record::encode(record::cursor{1}));
+  io.write_lazily(std::move(cursor));
+  io.commit({}, [] {});
+  BOOST_TEST(!io.empty_commits());
+  BOOST_REQUIRE(out.appends.size() == 2u);
+  io.take(committed{out.appends.back().number, ec::none});
   BOOST_TEST(io.idle());
 }
 

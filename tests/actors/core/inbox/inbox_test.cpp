@@ -69,6 +69,7 @@ struct fixture {
   }
 
   void log_in(bool seeded, std::vector<wire::cursor> resume) {
+    ada_s.run_in_cluster(true); // Each response then waits for an append.
     actions out;
     ada_s.start(now, out);
     record::account account{"ada", record::role::person, {}, {}, now.wall};

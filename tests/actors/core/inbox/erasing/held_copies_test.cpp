@@ -93,6 +93,7 @@ BOOST_FIXTURE_TEST_CASE(an_event_that_is_delivered_during_a_pass_stays_deleted, 
 }
 
 BOOST_FIXTURE_TEST_CASE(orders_that_come_during_a_pass_share_the_next_one, holder) {
+  inbox->run_in_cluster(true); // There, a pass that changes nothing waits for a commit, too.
   auto waiting = keys::person_event(ada, {1}, 1);
   put(waiting, event_about("eve"));
   auto before = queries_made;
