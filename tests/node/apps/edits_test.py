@@ -42,13 +42,14 @@ class Edits(App):
             shown = self.edit(seq, attachments=[self.a])
             self.assertEqual((shown["text"], self.contents(shown)), ("", [b"a"]))
 
-    def test_a_member_who_sees_only_the_caption_gets_no_picture(self) -> None:
-        seq, late = self.post(file=self.a), self.user()
+    def test_a_member_who_joined_later_gets_no_caption_and_no_file_of_an_edit(self) -> None:
+        seq, other, late = self.post(file=self.a), self.post(text="soon"), self.user()
         self.does(self.ada.token, f"POST rooms/{self.room}/members", {"members": [late.name]})
         self.edit(seq, text="the scratch")
-        caption = self.history(late.token, self.room)[-1]
-        self.assertEqual((caption["keeps_file"], "attachments" in caption), (True, False))
-        for number in (seq, caption["seq"]):
+        self.edit(other, file=self.b)
+        edits = self.history(late.token, self.room)[-2:]
+        self.assertEqual([x["type"] for x in edits], ["tombstone", "tombstone"])
+        for number in (seq, *(x["seq"] for x in edits)):
             self.refused("unknown_file", late.token,
                          f"GET conversations/{self.room}/messages/{number}/file")
 

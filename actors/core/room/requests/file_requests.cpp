@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/file_requests.hpp"
 
 #include "actors/core/room/timeline/file_names.hpp"
+#include "actors/core/timeline/present.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/files.hpp"
@@ -82,9 +83,9 @@ void file_requests::find_file(const waiting_request& x, place at,
   reads_.load_for(
     x, {{keys::messages(room_.id, seq, seq)}, {keys::hidden(room_.id, x.from->user, seq, seq)}},
     [this, x, at, then = std::move(then)](const rows& found) {
-      auto stored = found.results[0].empty() || !found.results[1].empty()
-                      ? std::nullopt
-                      : wire::decode_server(found.results[0][0].value);
+      auto is_shown = !found.results[0].empty() && found.results[1].empty()
+                      && !edits_unseen(found.results[0][0].value, room_.view_of(*x.from));
+      auto stored = is_shown ? wire::decode_server(found.results[0][0].value) : std::nullopt;
       auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
       auto content = message != nullptr ? content_of(*message) : nullptr;
       auto file =
