@@ -87,7 +87,8 @@ effect inbox_state::account_row() {
 
 void inbox_state::put_mailbox(effect& to, conversation_id conversation, bool durable) {
   auto at = list.find(conversation);
-  if (at == list.end())
+  auto is_erased = account && !is_open() && account->name.empty(); // A request may end that late.
+  if (at == list.end() || is_erased)
     return;
   put_active(to, conversation, durable);
   at->second.rest_ticket = 0;
