@@ -62,15 +62,15 @@ unread::sum unread::count(seq_t read, seq_t head) const {
 }
 
 void unread::judge(const claim& x) {
-  auto [counting, unknown, either] = count(x.read, x.head);
+  auto all = count(x.read, x.head);
   if (x.read + 1 < base_ && x.read < x.head)
     return; // An answer of long ago.
-  if (counting <= x.count && x.count <= counting + unknown + either)
+  if (all.counting <= x.count && x.count <= all.counting + all.unknown + all.either)
     return;
   faults_.add(faults_.unread, [&] {
     return in_words(id_) + ": from " + std::to_string(x.read) + " to " + std::to_string(x.head)
            + ", " + in_words(x.to) + ": is told of " + std::to_string(x.count)
-           + " unread where there are " + std::to_string(counting);
+           + " unread where there are " + std::to_string(all.counting);
   });
 }
 
