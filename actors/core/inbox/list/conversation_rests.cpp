@@ -225,9 +225,11 @@ void conversation_rests::on(const rest_decided& x) {
   if (at == pass_->requested.end() || at->second.ticket != x.ticket)
     return;
   auto asked = std::move(pass_->requested.extract(at).mapped());
+  auto& known = state_.list.at(x.conversation);
+  if (x.granted && known.outdated) // A room that wakes with a note reports a change.
+    return pass_->queue.push_back(x.conversation);
   if (x.granted)
     return enter(x.conversation, asked);
-  auto& known = state_.list.at(x.conversation);
   known.box.large = known.box_dirty = true;
   cursors_.write_soon();
 }

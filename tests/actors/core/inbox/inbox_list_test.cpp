@@ -146,6 +146,10 @@ struct fixture : inbox_on_disk {
     begin();
     inbox->follow_format(record::format_with_list_index);
     quiet_page({});
+    pass_pauses();
+  }
+
+  void pass_pauses() {
     for (auto i = 0; i < 10; ++i) {
       now.steady += limits::conversations_pause;
       step(inbox_event{tick{}});
@@ -258,6 +262,20 @@ BOOST_AUTO_TEST_CASE(a_grant_that_a_note_has_overtaken_does_not_count) {
   write(keys::change_note(ada, room_of(3)), {});
   store(3);
   BOOST_TEST(quiet_page({{}, 0, list::shown}).unread == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(a_conversation_rests_although_its_waking_room_reports_a_change) {
+  for (uint64_t i = 1; i <= 20; ++i)
+    add_room(i);
+  slow_room = room_of(3);
+  let_all_rest();
+  slow_room = {};
+  step(inbox_event{row_changed{room_of(3)}});
+  step(inbox_event{late_grant});
+  pass_pauses();
+  heads_asked = 0;
+  quiet_page({});
+  BOOST_TEST(heads_asked == 0u);
 }
 
 BOOST_AUTO_TEST_CASE(without_a_device_a_list_is_answered_although_a_leader_changes_meanwhile) {
