@@ -27,6 +27,7 @@ ROUNDS, STEPS = 4, 80
 ROOMS, PARTNERS = 16, 6  # With their chats among themselves, the users have 24 conversations.
 TAGS = ("billing", "open", "sale")
 WORDS = ("Red", "Green", "Bike", "House")
+LOOKS_BEFORE_A_REQUEST = 8
 YEAR_2100 = 4_102_444_800_000_000
 
 
@@ -87,6 +88,8 @@ class Life:
     def entry(self, user: str, conversation: str, kind: str, **more: Any) -> Entry:
         def load() -> History:
             pages = self.pages(user, f"conversations/{conversation}/messages", {"limit": 256})
+            if conversation == self.trimmed:  # History shows a deletion before it is durable.
+                self.test.does(self.test.key, f"GET rooms/{conversation}/members")
             return History([x for page in reversed(pages) for x in page["messages"]],
                            pages[0]["first"])
         return Entry(user, conversation, kind, load=load, **more)
@@ -295,8 +298,17 @@ class Life:
                 self.receive(user, phone)
         for user in users:
             many = max(8, sum(x.may_rest() for x in self.list_of(user)) * 3 // 4)
-            wait_for(lambda x=user, y=many: self.test.resting(x) >= y, backs_off=True)
+            self.wait_for_rests(user, many)
             self.note(f"the list of {user} rests")
+
+    def wait_for_rests(self, user: str, count: int) -> None:
+        """A new leader of the user's shard puts nothing to rest until the next request."""
+        def has_rested() -> bool:
+            if next(looks) > LOOKS_BEFORE_A_REQUEST:
+                self.get(user, "conversations", {"limit": 1})
+            return self.test.resting(user) >= count
+        looks = itertools.count()
+        wait_for(has_rested, backs_off=True)
 
     # Comparisons
 
