@@ -174,6 +174,15 @@ class Timers(Pair):
             self.update(phone, 1, 0, "three")
         self.assertEqual(self.row()["kept_from"], kept)
 
+    def test_reading_a_deleted_message_keeps_those_behind_a_recalled_one_unread(self) -> None:
+        self.does(self.key, f"PATCH rooms/{self.room}", {"keep": {"messages": 2}})
+        deleted, _, recalled, _ = self.say("one", "two", "three", "four")
+        self.does(self.bob.token, f"DELETE {self.messages}/{recalled}")
+        self.operate("POST dev/clock", {"seconds": 60})
+        wait_for(lambda: self.row().get("kept_from") == recalled)
+        self.does(self.ada.token, f"PUT conversations/{self.room}/read", {"seq": deleted})
+        self.assertEqual(summary(self.row()), (1, 0, "four"))
+
     def test_the_totals_follow_the_end_of_a_mute(self) -> None:
         self.say("one")
         self.does(self.ada.token, f"PATCH conversations/{self.room}",

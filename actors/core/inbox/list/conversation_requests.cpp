@@ -70,6 +70,8 @@ void conversation_requests::read_all_that_expired(const waiting_request& x, conv
     if (!stored)
       return io_.refuse(x, ec::retry);
     auto& message = std::get<wire::message>(stored->body);
+    if (std::holds_alternative<wire::tombstone>(message.body)) // It may or may not have counted.
+      return move_read_cursor(x, id, first, message.ordinal);
     auto counts = std::holds_alternative<wire::content>(message.body) && !message.apart;
     move_read_cursor(x, id, first - 1, message.ordinal - counts);
   });
