@@ -194,6 +194,8 @@ class Steps:
         if not x:
             return
         path, author = f"conversations/{x['conversation']}", self.site.label_of(x["sender"])
+        if author not in self.site.tokens:  # A rescue has undone the deletion of this account.
+            author = who
         message, reaction = f"{path}/messages/{x['seq']}", self.dice.choice("ab")
         self.do(*self.dice.choice([
             ("edit", author, f"PATCH {message}", self.text()),
