@@ -80,8 +80,9 @@ class Entry:
         return [x for x in self.timeline() if x["seq"] > self.read and x["sender"] != self.user]
 
     def allowed_reads(self) -> range:
-        """The node may move `read` over records that do not count."""
-        return range(self.read, min((x["seq"] for x in self.unread()), default=self.head() + 1))
+        """`read` may pass records that do not count, and lie anywhere among deleted ones."""
+        lowest = 0 if self.read < self.history().kept_from else self.read
+        return range(lowest, min((x["seq"] for x in self.unread()), default=self.head() + 1))
 
     def mark_read(self, seq: int) -> None:
         self.read = max(self.read, min(seq, self.head()))
