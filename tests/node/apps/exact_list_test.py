@@ -192,9 +192,20 @@ class Timers(Pair):
             push = self.update(phone, 1, 0, "one")
             self.assertEqual((push["unread"], push["muted_unread"]), (1, 0))
 
+    def test_a_scheduled_first_message_shows_its_recipient_no_chat(self) -> None:
+        def kinds() -> list[str]:
+            return [x["kind"] for x in
+                    self.does(self.bob.token, "GET conversations?which=all")["conversations"]]
+        self.does(self.ada.token, f"POST conversations/@{self.bob.name}/scheduled",
+                  {"at": (int(time.time()) + 600) * 1_000_000, "text": "later"})
+        wait_for(lambda: len(self.does(self.ada.token, "GET conversations")["conversations"]) == 2)
+        self.assertNotIn("direct", kinds())
+        self.does(self.ada.token, f"POST conversations/@{self.bob.name}/messages", {"text": "now"})
+        wait_for(lambda: "direct" in kinds())
+
     def test_an_empty_chat_is_announced_once(self) -> None:
         with self.phone() as phone:
-            self.does(self.ada.token, f"POST conversations/@{self.bob.name}/scheduled",
+            self.does(self.bob.token, f"POST conversations/@{self.ada.name}/scheduled",
                       {"at": (int(time.time()) + 600) * 1_000_000, "text": "later"})
             for _ in range(3):
                 phone.ask("conversations", with_cursor=True)

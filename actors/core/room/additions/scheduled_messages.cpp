@@ -144,7 +144,7 @@ void scheduled_messages::decide(const waiting_request& x, const wire::schedule& 
   if (!rates_.admits(x))
     return;
   if (auto first = as_first_send(x, body);
-      room_.conversation || sends_.create_direct(first, send_in(first)))
+      room_.conversation || sends_.create_direct(first, send_in(first), true))
     add(x, body);
 }
 

@@ -135,7 +135,8 @@ complaint send_requests::check_extra(const origin& from, const wire::content& x)
   return room_.is_live() ? ec::none : checks_.may_name(from.user, x);
 }
 
-bool send_requests::create_direct(const waiting_request& x, const wire::send& body) {
+bool send_requests::create_direct(const waiting_request& x, const wire::send& body,
+                                  bool is_scheduled) {
   if (auto code = room_.takes(*x.from, body.content); code != ec::none) {
     log_.refuse(x, code);
     return false;
@@ -144,7 +145,7 @@ bool send_requests::create_direct(const waiting_request& x, const wire::send& bo
   if (!to || ((room_.settings || room_.has_words()) && !passes_hook(x, body)))
     return false;
   make_direct(room_, log_, *x.from, *to,
-              is_welcome(*x.from, to->first) ? waiting::none : waiting::addressee);
+              !is_scheduled && is_welcome(*x.from, to->first) ? waiting::none : waiting::addressee);
   return true;
 }
 

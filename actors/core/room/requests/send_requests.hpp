@@ -47,8 +47,9 @@ public:
     return flow_.deadline();
   }
 
-  /// Makes the direct chat that its first message asks for, or refuses the message.
-  bool create_direct(const waiting_request& x, const wire::send& body);
+  /// Makes the direct chat that its first message asks for, or refuses the message. If that is
+  /// scheduled, the addressee gets the chat only with a message.
+  bool create_direct(const waiting_request& x, const wire::send& body, bool is_scheduled = false);
 
   /// Returns true if all is known that admit_direct() needs, and asks for it if not.
   bool know_addressee(const origin& from, std::string_view name);
