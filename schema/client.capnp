@@ -712,6 +712,9 @@ struct Error $rule("map_unknown_code") $shape("RetryAdvice") {
   # client should connect there at once.
   stopped @5 :Bool $optional;
   # A reader has stopped the growing message. The writer gets this field with the code `conflict`.
+  stillLoggedIn @6 :Bool $optional;
+  # With `wrong_credentials`: the short token has ended only because another device was logged out.
+  # This device keeps its data, and asks the backend for a new token.
 }
 
 enum TenantState {
@@ -3055,6 +3058,12 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The secret with which the client makes tickets for files.
     name @5 :Text $sparse $optional;
     # The name of the user. The answer has it whenever it has `token`.
+    accountCreated @6 :Int64 $optional;
+    # The time at which the account was created. It changes if the account was deleted with its
+    # tenant and created again, and seqs are then reused. Only the answer to `login` has it.
+    deviceCreated @7 :Int64 $optional;
+    # The time at which the device was created. If it has changed since the last login, the node has
+    # started this device at the end of each conversation. Only the answer to `login` has it.
   }
 
   struct AccountsPage {

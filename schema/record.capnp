@@ -70,6 +70,8 @@ struct Account {
     # The device starts at the head of each rest up to this number.
     checkedUpto @15 :UInt64;
     # The device lacks no message of the resting conversations up to this number.
+    endedTokenKey @16 :Data $sparse;
+    # The key of the short token with which it last logged in, if another device's logout has ended that key.
   }
 
   struct Key {

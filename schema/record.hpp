@@ -144,6 +144,9 @@ struct device {
   uint64_t seeded_at = 0;          ///< It starts at the head of each rest up to this number.
   uint64_t checked_upto =
     0; ///< It lacks no message of the resting conversations up to this number.
+  /// The key of its last short token, if another device's logout has ended that key. It grants
+  /// nothing, and only tells that token from one of a revoked device.
+  std::string ended_token_key{};
 };
 
 /// Of a service, which comes in with it as often as it likes.

@@ -415,7 +415,8 @@ struct error {
   std::string_view text;
   bool retryable = false;
   uint32_t retry_after_ms = 0;
-  bool stopped = false; ///< A reader has stopped the growing message.
+  bool stopped = false;         ///< A reader has stopped the growing message.
+  bool still_logged_in = false; ///< The short token has ended with another device's logout.
 };
 
 // -- client frames --------------------------------------------------------------
@@ -1670,6 +1671,8 @@ struct session {
   time_us time = 0;
   std::string_view ticket_key{};
   std::string_view name{}; ///< Comes with `token`.
+  time_us account_created = 0;
+  time_us device_created = 0;
 };
 
 struct account {

@@ -138,11 +138,13 @@ void inbox::attached(online_device& x) {
     parcel.login = x.who;
     auto name = x.token.empty() ? std::string_view{} : x.who->name;
     auto tickets = ticket_key_for(x);
+    auto known = state_.known_device(x.id);
     parcel.frames.push_back(
       {x.login_request,
        wire::encode_answer(x.login_request,
                            wire::session{state_.id, x.id, std::exchange(x.token, {}),
-                                         state_.now.wall, tickets, name})});
+                                         state_.now.wall, tickets, name, state_.account->created,
+                                         known != nullptr ? known->created : 0})});
     devices_.announce_since(x, x.away_since);
   }
   auto others = std::any_of(state_.devices.begin(), state_.devices.end(),

@@ -112,6 +112,38 @@ class ShortTokens(App):
                 self.assertEqual(self.log_in(short), "wrong_credentials")
                 self.assertIn("device", self.log_in(self.issue(f"@{name}")))
 
+    def test_only_a_logout_elsewhere_leaves_a_device_logged_in(self) -> None:
+        def log_out_laptop() -> None:
+            self.does(self.issue(ada.id, device="laptop"), "DELETE sessions/current")
+        ends = {
+            "laptop": (True, log_out_laptop),
+            "laptop twice": (True, lambda: [log_out_laptop(), log_out_laptop()]),
+            "own logout": (False, lambda: self.does(phone, "DELETE sessions/current")),
+            "revoked": (False, lambda: self.does(ada.token, f"DELETE devices/{device}")),
+            "laptop, then revoked": (False, lambda: [
+                log_out_laptop(), self.does(ada.token, f"DELETE devices/{device}")]),
+            "backend": (False, lambda: self.does(self.key, "DELETE sessions/current",
+                                                 Parley_As=ada.name)),
+            "lock": (False, lambda: [self.does(self.key, f"PUT users/{ada.id}", {"locked": x})
+                                     for x in (True, False)])}
+        for how, (is_kept, end) in ends.items():
+            with self.subTest(how):
+                ada = self.user()
+                self.log_in(self.issue(ada.id, device="phone"))
+                log_out_laptop()  # An earlier logout must not hide the next one.
+                phone = self.issue(ada.id, device="phone")
+                before = self.log_in(phone)
+                device = before["device"]
+                end()
+                with Stream(self.node) as stream:
+                    error = stream.ask("login", name=ada.name, token=phone.split("~")[1])["error"]
+                self.assertEqual((error["code"], error.get("still_logged_in", False)),
+                                 ("wrong_credentials", is_kept))
+                after = self.log_in(self.issue(ada.id, device="phone"))
+                self.assertEqual(after["account_created"], before["account_created"])
+                self.assertEqual(after["device_created"] > before["device_created"],
+                                 "own" in how or "revoked" in how)
+
     def test_a_lock_closes_the_connection_of_a_short_token(self) -> None:
         ada = self.user()
         stream = self.stream(self.issue(ada.id))

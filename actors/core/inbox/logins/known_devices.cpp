@@ -79,7 +79,7 @@ bool known_devices::make_place(bool temporary) {
 
 effect known_devices::forget(const std::vector<device_id>& which) {
   effect change;
-  end_short_tokens(*state_.account);
+  end_short_tokens_at_logout(*state_.account);
   for (auto id : which) {
     forget_cursors(id);
     if (auto known = state_.known_device(id))

@@ -135,8 +135,19 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
   if (auto claim =
         read_short_token(*state_.signing, *state_.account, body.token, state_.now.trusted()))
     return login_with_short_token(x, *claim);
+  if (was_ended_by_other_device(*state_.signing, *state_.account, body.token, state_.now.trusted()))
+    return refuse_ended_token(x);
   if (!is_quiet(x) || !quiet_.let_in_by_key(x, body.token))
     io_.refuse(x, ec::wrong_credentials);
+}
+
+void logins::refuse_ended_token(const waiting_request& x) {
+  auto refusal = wire::make_error(ec::wrong_credentials,
+                                  "the short token has ended because another device was logged "
+                                  "out; ask your backend for a new one");
+  refusal.still_logged_in = true;
+  state_.out->count(refusal.code);
+  io_.answer_from_memory(x, refusal);
 }
 
 /// The origin carries the rest of the token's life to the session, which closes then.
@@ -163,7 +174,8 @@ void logins::come_back(const waiting_request& x, record::device& known,
     return io_.refuse(x, ec::kind_online);
   auto moved = std::exchange(known.address, x.from->address) != x.from->address;
   auto by_own_token = x.from->lasts.count() == 0;
-  if (known_devices::describe(known, body, by_own_token && !is_quiet(x)) || moved)
+  auto has_new_token = !is_quiet(x) && !std::exchange(known.ended_token_key, {}).empty();
+  if (known_devices::describe(known, body, by_own_token && !is_quiet(x)) || moved || has_new_token)
     io_.commit(state_.account_row(), [] {});
   let_in(x, known, token_hash, {});
 }
@@ -246,6 +258,9 @@ void logins::login_with_new_device(const waiting_request& x, const wire::login& 
 void logins::decide(const waiting_request& x, const wire::logout&) {
   if (!state_.account)
     return io_.refuse(x, ec::wrong_credentials);
+  if (x.from->kind
+      == caller_kind::acting_backend) // It has no device, and revokes all short tokens.
+    end_short_tokens(*state_.account);
   io_.commit_for(x, devices_.forget({x.from->device}), [this, x] {
     io_.answer(x, wire::done{});
     disconnect_({x.from->device}, ec::revoked);

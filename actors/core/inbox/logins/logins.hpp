@@ -38,6 +38,7 @@ public:
 
 private:
   void login_with_token(const waiting_request& x, const wire::login& body);
+  void refuse_ended_token(const waiting_request& x);
   void login_with_short_token(const waiting_request& x, const short_token_claim& claim);
   void login_with_jwt(const waiting_request& x, const wire::login& body);
   void come_back(const waiting_request& x, record::device& known, std::string_view token_hash);

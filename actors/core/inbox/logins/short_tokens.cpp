@@ -4,6 +4,8 @@
 #include "schema/keys.hpp"
 #include "schema/limits/logins.hpp"
 
+#include <algorithm>
+
 namespace parley::core {
 
 namespace {
@@ -27,6 +29,19 @@ std::string token_signed_with(std::string_view secret, const short_token_claim& 
   return (signed_part + derive_secret(secret, signed_part)).substr(0, limits::token_bytes);
 }
 
+std::optional<short_token_claim> read_signed_with(const token_keys& keys, std::string_view key,
+                                                  std::string_view token, time_us now) {
+  if (key.empty() || token.size() != limits::token_bytes)
+    return std::nullopt;
+  short_token_claim claim{{big_endian(token.substr(0, device_bytes))},
+                          static_cast<time_us>(big_endian(token.substr(device_bytes, expiry_bytes)))
+                            * token_second};
+  auto has_signed = [&](const std::string& secret) {
+    return same_secret(token, token_signed_with(secret, claim));
+  };
+  return keys.accepts(key, now, has_signed) ? std::optional{claim} : std::nullopt;
+}
+
 } // namespace
 
 short_token_claim short_token_claim::of(device_id device, time_us expires) noexcept {
@@ -41,15 +56,15 @@ std::string sign_short_token(const token_keys& keys, const record::account& acco
 std::optional<short_token_claim> read_short_token(const token_keys& keys,
                                                   const record::account& account,
                                                   std::string_view token, time_us now) {
-  if (account.token_key.empty() || token.size() != limits::token_bytes)
-    return std::nullopt;
-  short_token_claim claim{{big_endian(token.substr(0, device_bytes))},
-                          static_cast<time_us>(big_endian(token.substr(device_bytes, expiry_bytes)))
-                            * token_second};
-  auto has_signed = [&](const std::string& secret) {
-    return same_secret(token, token_signed_with(secret, claim));
-  };
-  return keys.accepts(account.token_key, now, has_signed) ? std::optional{claim} : std::nullopt;
+  return read_signed_with(keys, account.token_key, token, now);
+}
+
+bool was_ended_by_other_device(const token_keys& keys, const record::account& account,
+                               std::string_view token, time_us now) {
+  return std::ranges::any_of(account.devices, [&](const record::device& x) {
+    auto claim = read_signed_with(keys, x.ended_token_key, token, now);
+    return claim && claim->device == x.id;
+  });
 }
 
 std::string short_ticket_key(const record::account& account, device_id device) {

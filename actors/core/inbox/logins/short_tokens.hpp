@@ -30,12 +30,26 @@ std::optional<short_token_claim> read_short_token(const token_keys& keys,
                                                   const record::account& account,
                                                   std::string_view token, time_us now);
 
+/// Whether the token was valid until another device's logout, and its own device is still known.
+bool was_ended_by_other_device(const token_keys& keys, const record::account& account,
+                               std::string_view token, time_us now);
+
 /// Returns the unbound key of tickets for files, for a device that came with a short token. Returns
 /// an empty text if the account has no key.
 std::string short_ticket_key(const record::account& account, device_id device);
 
 /// Ends all short tokens and their tickets, once the account is written.
 inline void end_short_tokens(record::account& account) noexcept {
+  account.token_key.clear();
+  for (auto& x : account.devices)
+    x.ended_token_key.clear();
+}
+
+/// The same at a logout. The remaining devices can then be told that they are still logged in.
+inline void end_short_tokens_at_logout(record::account& account) {
+  for (auto& x : account.devices)
+    if (x.ended_token_key.empty())
+      x.ended_token_key = account.token_key;
   account.token_key.clear();
 }
 
