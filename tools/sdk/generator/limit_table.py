@@ -71,7 +71,7 @@ SECTIONS = {
     ],
     "sending": [
         Limit("max_in_flight", OfNode("credit_sends"), ALL),
-        Limit("max_outbox", 10_000, PY_KT),
+        Limit("max_outbox", 10_000, ALL),
         Limit("kept_results", 256, JS),
         Limit("kept_refusals", 100, JS,
               "So many refused revisions stay in the outbox, because a bot may never drop one."),
@@ -93,7 +93,9 @@ SECTIONS = {
         Limit("max_unauthorized", 8, JS, "The device may be about to renew a refused token."),
     ],
     "receiving": [
-        Limit("max_cursors", 192, ALL, "So many cursors fit into a login.", "max_resumed"),
+        Limit("max_cursors", 192, PY_KT, "So many cursors fit into a frame."),
+        Limit("max_resumed", 8, JS + KT, "A login resumes this many conversations. The node "
+              "redelivers at most one window of messages for the others."),
         Limit("max_buffered", 1024, PY_KT, "Further messages wait in the node's history."),
         Limit("page", OfNode("page_rows"), PY_KT),
         Limit("small_page", 8, PY_KT, "The size of a page while the buffer is full."),

@@ -29,6 +29,7 @@ export const closeDelay = 1000;
 // -- sending --------------------------------------------------------------------------------------
 
 export const maxInFlight = 64;
+export const maxOutbox = 10_000;
 export const keptResults = 256;
 /** So many refused revisions stay in the outbox, because a bot may never drop one. */
 export const keptRefusals = 100;
@@ -51,8 +52,8 @@ export const maxUnauthorized = 8;
 
 // -- receiving ------------------------------------------------------------------------------------
 
-/** So many cursors fit into a login. */
-export const maxResumed = 192;
+/** A login resumes this many conversations. The node redelivers at most one window of messages for the others. */
+export const maxResumed = 8;
 /** The answer to a send may come this much later than the push of the next message. */
 export const holeTimeout = 1000;
 /** Acknowledgements that follow another wait this long at most. */

@@ -29,7 +29,7 @@ CLOCK_SKEW = 60
 
 # -- receiving -------------------------------------------------------------------------------------
 
-# So many cursors fit into a login.
+# So many cursors fit into a frame.
 MAX_CURSORS = 192
 # Further messages wait in the node's history.
 MAX_BUFFERED = 1024

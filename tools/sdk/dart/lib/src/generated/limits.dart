@@ -48,8 +48,11 @@ const maxUploads = 3;
 
 // -- receiving ------------------------------------------------------------------------------------
 
-/// So many cursors fit into a login.
+/// So many cursors fit into a frame.
 const maxCursors = 192;
+
+/// A login resumes this many conversations. The node redelivers at most one window of messages for the others.
+const maxResumed = 8;
 
 /// Further messages wait in the node's history.
 const maxBuffered = 1024;

@@ -50,8 +50,11 @@ internal const val MAX_UPLOADS = 3
 
 // -- receiving ------------------------------------------------------------------------------------
 
-/** So many cursors fit into a login. */
+/** So many cursors fit into a frame. */
 internal const val MAX_CURSORS = 192
+
+/** A login resumes this many conversations. The node redelivers at most one window of messages for the others. */
+internal const val MAX_RESUMED = 8
 
 /** Further messages wait in the node's history. */
 internal const val MAX_BUFFERED = 1024

@@ -35,8 +35,10 @@ package enum Limits {
 
     // -- receiving ------------------------------------------------------------------------------------
 
-    /// So many cursors fit into a login.
+    /// So many cursors fit into a frame.
     package static let maxCursors = 192
+    /// A login resumes this many conversations. The node redelivers at most one window of messages for the others.
+    package static let maxResumed = 8
     /// Further messages wait in the node's history.
     package static let maxBuffered = 1024
     package static let page = 256
