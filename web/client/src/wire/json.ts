@@ -797,6 +797,11 @@ export type Closing = {
   retryable: boolean;
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
+  /**
+   * With `wrong_credentials`: the short token has ended only because another device was logged out. This device keeps
+   * its data, and asks the backend for a new token.
+   */
+  still_logged_in?: boolean;
   /** The number of milliseconds after which the request may be repeated, if it is retryable. */
   retry_after_ms?: number;
   /** The client addresses of other nodes, best first. The client should connect there at once. */
@@ -1481,6 +1486,11 @@ export type Error = {
   retryable: boolean;
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
+  /**
+   * With `wrong_credentials`: the short token has ended only because another device was logged out. This device keeps
+   * its data, and asks the backend for a new token.
+   */
+  still_logged_in?: boolean;
   /** The number of milliseconds after which the request may be repeated, if it is retryable. */
   retry_after_ms?: number;
 };
@@ -4828,6 +4838,16 @@ export type Session = {
   ticket_key?: Bytes;
   /** The name of the user. The answer has it whenever it has `token`. */
   name?: string;
+  /**
+   * The time at which the account was created. It changes if the account was deleted with its tenant and created again,
+   * and seqs are then reused. Only the answer to `login` has it.
+   */
+  account_created?: Time;
+  /**
+   * The time at which the device was created. If it has changed since the last login, the node has started this device
+   * at the end of each conversation. Only the answer to `login` has it.
+   */
+  device_created?: Time;
 };
 
 /**

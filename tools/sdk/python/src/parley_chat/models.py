@@ -628,6 +628,9 @@ class Closing(Model):
     stopped: bool | None = None
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
+    still_logged_in: bool | None = None
+    """With `wrong_credentials`: the short token has ended only because another device was logged
+    out. This device keeps its data, and asks the backend for a new token."""
     retry_after_ms: int | None = None
     """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
@@ -1172,6 +1175,9 @@ class Error(Model):
     stopped: bool | None = None
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
+    still_logged_in: bool | None = None
+    """With `wrong_credentials`: the short token has ended only because another device was logged
+    out. This device keeps its data, and asks the backend for a new token."""
     retry_after_ms: int | None = None
     """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
@@ -3821,6 +3827,12 @@ class Session(Model):
     """The secret with which the client makes tickets for files."""
     name: str | None = None
     """The name of the user. The answer has it whenever it has `token`."""
+    account_created: int | None = None
+    """The time at which the account was created. It changes if the account was deleted with its
+    tenant and created again, and seqs are then reused. Only the answer to `login` has it."""
+    device_created: int | None = None
+    """The time at which the device was created. If it has changed since the last login, the node
+    has started this device at the end of each conversation. Only the answer to `login` has it."""
 
 
 class SetDisappearingBody(Model):

@@ -1062,7 +1062,30 @@ data class Closing(
     val stopped: Boolean? = null,
     /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
-)
+    /**
+     * With `wrong_credentials`: the short token has ended only because another device was logged out. This
+     * device keeps its data, and asks the backend for a new token.
+     */
+    @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        code: String,
+        text: String,
+        retryable: Boolean,
+        elsewhere: List<String>,
+        stopped: Boolean?,
+        retryAfterMs: Long?,
+    ) : this(
+        code,
+        text,
+        retryable,
+        elsewhere,
+        stopped,
+        retryAfterMs,
+        null,
+    )
+}
 
 /** Confirms notices, so that they do not come again. */
 @Serializable
@@ -1794,7 +1817,28 @@ data class Error(
     val stopped: Boolean? = null,
     /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
-)
+    /**
+     * With `wrong_credentials`: the short token has ended only because another device was logged out. This
+     * device keeps its data, and asks the backend for a new token.
+     */
+    @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        code: String,
+        text: String,
+        retryable: Boolean,
+        stopped: Boolean?,
+        retryAfterMs: Long?,
+    ) : this(
+        code,
+        text,
+        retryable,
+        stopped,
+        retryAfterMs,
+        null,
+    )
+}
 
 /** A change of a room, in its timeline or in its log. */
 @Serializable
@@ -5097,7 +5141,36 @@ data class Session(
     @SerialName("ticket_key") val ticketKey: String? = null,
     /** The name of the user. The answer has it whenever it has `token`. */
     val name: String? = null,
-)
+    /**
+     * The time at which the account was created. It changes if the account was deleted with its tenant and
+     * created again, and seqs are then reused. Only the answer to `login` has it.
+     */
+    @SerialName("account_created") val accountCreated: Long? = null,
+    /**
+     * The time at which the device was created. If it has changed since the last login, the node has started
+     * this device at the end of each conversation. Only the answer to `login` has it.
+     */
+    @SerialName("device_created") val deviceCreated: Long? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        userId: String,
+        device: String,
+        time: Long,
+        token: String?,
+        ticketKey: String?,
+        name: String?,
+    ) : this(
+        userId,
+        device,
+        time,
+        token,
+        ticketKey,
+        name,
+        null,
+        null,
+    )
+}
 
 /** Makes new messages disappear after a time; in a direct chat, only your own. */
 @Serializable
