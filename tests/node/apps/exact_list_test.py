@@ -205,7 +205,7 @@ class Timers(Pair):
 
     def test_an_empty_chat_is_announced_once(self) -> None:
         with self.phone() as phone:
-            self.does(self.bob.token, f"POST conversations/@{self.ada.name}/scheduled",
+            self.does(self.ada.token, f"POST conversations/@{self.bob.name}/scheduled",
                       {"at": (int(time.time()) + 600) * 1_000_000, "text": "later"})
             for _ in range(3):
                 phone.ask("conversations", with_cursor=True)
