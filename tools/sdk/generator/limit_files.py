@@ -31,7 +31,9 @@ def javascript() -> str:
     return (f"// {ORIGIN}\n// The numbers of the library. Times are milliseconds. "
             "This file imports nothing, so esbuild inlines them.\n"
             + sections("javascript", "//", declare)
-            + f"\n/** {PAGED} */\nexport const pagedRequests = [\n{paged_lines(2)}];\n")
+            + f"\n/** {PAGED} The library assumes that of each plural, too. */\n"
+            + "export const pagedRequests = [\n"
+            + "".join(f'  "{x}",\n' for x in paged_requests() if not x.endswith("s")) + "];\n")
 
 
 def python() -> str:

@@ -86,6 +86,8 @@ SECTIONS = {
               microseconds=True),
         Limit("part_bytes", 1 << 20, JS + KT,
               "A part of an upload is a multiple of 64, for SHA-256."),
+        Limit("hash_slice_bytes", 8192, JS, "A part is hashed in slices of this size."),
+        Limit("longest_hashing", ms(30), JS, "Hashing then lets the screen and timers run."),
         Limit("max_uploads", OfNode("uploads_per_user", -1), JS + KT,
               "The node's last place for an upload is left to the user's other devices."),
         Limit("max_unanswered", 7, JS, "Some seconds of attempts to upload. Beyond them the "
@@ -109,6 +111,7 @@ SECTIONS = {
               "Closing waits this long for the last acknowledgements to leave."),
         Limit("expiry_tick", seconds(1), ALL, "Timers stop while the machine sleeps, so expiry is "
               "checked this often.", "expiry_looked_at_every"),
+        Limit("recent_records", 256, JS, "So many records may overtake a row of the list."),
         Limit("max_live_messages", 1000, JS),
         Limit("max_members_with_receipts", OfNode("receipt_members"), JS + KT,
               "Larger rooms have neither receipts nor typing."),
@@ -197,16 +200,6 @@ SECTIONS = {
         Limit("searched_records", 256, JS, "One search opens so many records of a sealed "
               "conversation, and must end within a request's time on a slow phone."),
         Limit("kept_changes", 100, JS, "So many changes of a conversation's group are shown."),
-        Limit("content_limits", {
-            "kind": OfNode("kind_bytes"), "file_name": OfNode("file_name_bytes"),
-            "file_type": OfNode("file_type_bytes"), "preview": OfNode("preview_bytes"),
-            "label": OfNode("title_bytes"), "data": OfNode("data_bytes"),
-            "summary": OfNode("summary_bytes"), "mentions": OfNode("mentions_per_message"),
-            "spans": OfNode("mention_spans_per_message"),
-            "span_bytes": OfNode("mention_span_bytes"),
-            "attachments": OfNode("attachments_per_message"),
-            "thumbnail": OfNode("thumbnail_bytes"), "waveform": OfNode("waveform_bytes"),
-        }, JS, "These limits of a content are in bytes or items."),
     ],
     "tabs and the store": [
         Limit("answer_timeout", seconds(1), JS,
@@ -215,8 +208,11 @@ SECTIONS = {
         Limit("kept_terms", 1000, JS,
               "A suspended tab stays fenced for this many changes of the leader."),
         Limit("max_cached_messages", 200, JS + KT),
-        Limit("cached_page", 50, KT, "The cache reads so many records of a conversation at first."),
-        Limit("preloaded_conversations", 50, KT,
+        Limit("cached_page", 50, JS + KT, "The cache reads so many records of a conversation at first."),
+        Limit("records_per_compaction", 64, JS,
+              "The cache folds and trims a conversation after this many records."),
+        Limit("max_preloaded_rows", 2560, JS, "A new phone stores this many rows of the list."),
+        Limit("preloaded_conversations", 50, JS + KT,
               "A new device reads the ends of so many conversations before any is opened."),
         Limit("default_cache_size", 4_000_000, KT,
               "Characters of all cached messages. A chat has its whole store in memory."),
@@ -233,5 +229,18 @@ SECTIONS = {
               "up to 3 bytes, and Android reads 2 MB."),
         Limit("max_socket_path", 103, JS,
               "Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error."),
+    ],
+    # This one is last, because esbuild inlines no constant that follows an object.
+    "contents": [
+        Limit("max_span_bytes", OfNode("mention_span_bytes"), JS),
+        Limit("content_limits", {
+            "kind": OfNode("kind_bytes"), "file_name": OfNode("file_name_bytes"),
+            "file_type": OfNode("file_type_bytes"), "preview": OfNode("preview_bytes"),
+            "label": OfNode("title_bytes"), "data": OfNode("data_bytes"),
+            "summary": OfNode("summary_bytes"), "mentions": OfNode("mentions_per_message"),
+            "spans": OfNode("mention_spans_per_message"),
+            "attachments": OfNode("attachments_per_message"),
+            "thumbnail": OfNode("thumbnail_bytes"), "waveform": OfNode("waveform_bytes"),
+        }, JS, "These limits of a content are in bytes or items."),
     ],
 }

@@ -43,6 +43,10 @@ export const lateArrival = 15_000;
 export const clockSkew = 60_000_000;
 /** A part of an upload is a multiple of 64, for SHA-256. */
 export const partBytes = 1_048_576;
+/** A part is hashed in slices of this size. */
+export const hashSliceBytes = 8192;
+/** Hashing then lets the screen and timers run. */
+export const longestHashing = 30;
 /** The node's last place for an upload is left to the user's other devices. */
 export const maxUploads = 3;
 /** Some seconds of attempts to upload. Beyond them the platform, a policy or a proxy blocks the request. */
@@ -62,6 +66,8 @@ export const ackPause = 100;
 export const ackMessages = 32;
 /** Timers stop while the machine sleeps, so expiry is checked this often. */
 export const expiryLookedAtEvery = 1000;
+/** So many records may overtake a row of the list. */
+export const recentRecords = 256;
 export const maxLiveMessages = 1000;
 /** Larger rooms have neither receipts nor typing. */
 export const maxMembersWithReceipts = 32;
@@ -151,22 +157,6 @@ export const maxFound = 50;
 export const searchedRecords = 256;
 /** So many changes of a conversation's group are shown. */
 export const keptChanges = 100;
-/** These limits of a content are in bytes or items. */
-export const contentLimits = {
-  kind: 64,
-  fileName: 256,
-  fileType: 255,
-  preview: 1024,
-  label: 256,
-  data: 2048,
-  summary: 256,
-  mentions: 32,
-  spans: 64,
-  spanBytes: 129,
-  attachments: 10,
-  thumbnail: 262_144,
-  waveform: 64,
-};
 
 // -- tabs and the store ---------------------------------------------------------------------------
 
@@ -176,6 +166,14 @@ export const requestTimeout = 30_000;
 /** A suspended tab stays fenced for this many changes of the leader. */
 export const keptTerms = 1000;
 export const maxCachedMessages = 200;
+/** The cache reads so many records of a conversation at first. */
+export const cachedPage = 50;
+/** The cache folds and trims a conversation after this many records. */
+export const recordsPerCompaction = 64;
+/** A new phone stores this many rows of the list. */
+export const maxPreloadedRows = 2560;
+/** A new device reads the ends of so many conversations before any is opened. */
+export const preloadedConversations = 50;
 /** Further profiles stay only while they are shown. */
 export const maxCachedProfiles = 2000;
 export const maxCachedBytes = 50_000_000;
@@ -188,49 +186,42 @@ export const maxStoredPart = 400_000;
 /** Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error. */
 export const maxSocketPath = 103;
 
-/** These requests take a page's worth of credit for their answers. */
+// -- contents -------------------------------------------------------------------------------------
+
+export const maxSpanBytes = 129;
+/** These limits of a content are in bytes or items. */
+export const contentLimits = {
+  kind: 64,
+  fileName: 256,
+  fileType: 255,
+  preview: 1024,
+  label: 256,
+  data: 2048,
+  summary: 256,
+  mentions: 32,
+  spans: 64,
+  attachments: 10,
+  thumbnail: 262_144,
+  waveform: 64,
+};
+
+/** These requests take a page's worth of credit for their answers. The library assumes that of each plural, too. */
 export const pagedRequests = [
-  "accounts",
   "ask_presence",
-  "blocks",
-  "cases",
-  "chats",
-  "contacts",
-  "conversations",
   "delivery",
-  "devices",
   "export_page",
-  "files",
   "find_people",
-  "find_rooms",
   "get_avatar",
   "get_case",
   "get_file",
   "growing",
   "history",
-  "invitations",
   "key_log",
-  "keys",
-  "links",
   "list_scheduled",
-  "members",
-  "notices",
-  "online_times",
   "people",
   "pull",
-  "query_rooms",
-  "reactions",
-  "readers",
-  "reports",
-  "rights",
   "room_log",
-  "rooms",
   "search",
   "search_all",
-  "tenants",
-  "threads",
-  "unread_threads",
   "vault",
-  "versions",
-  "words",
 ];

@@ -17,7 +17,7 @@ async function slowRead(...keys: string[]) {
   let finish!: () => void;
   const finished = new Promise<void>(resolve => finish = resolve);
   const store = new FallbackStore(() => ({
-    read: table => finished.then(() => real.read(table)),
+    read: table => table === "identity" ? real.read(table) : finished.then(() => real.read(table)),
     save: () => Promise.reject(new Error("full")),
   }));
   return { store, finish, read: store.read("outbox") };

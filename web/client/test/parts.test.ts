@@ -85,7 +85,7 @@ test("the cache drops its oldest messages at 50 MB", async () => {
   const text = "x".repeat(16_000); // 32 kB
   const add = (from: number, to: number) => {
     for (let time = from; time < to; ++time)
-      cache.add(said(1, { conversation: `${time}.`, time, text }), false);
+      cache.add(said(1, { conversation: `${time}.`, time, text }));
     return writer.write();
   };
   await add(0, 1500);
@@ -105,16 +105,15 @@ function interleavings<T>(one: T[], other: T[]): T[][] {
 }
 
 test("the unread count is exact in every order in which rows and messages arrive", () => {
-  const session = { request: () => Promise.resolve() } as unknown as Session;
+  const session = { identity: { user: "ada", exact: true } } as Session;
   const messages = [4, 5, 6, 7].map(seq => said(seq));
-  // A page of the list has `last`, and the response to `read` does not.
-  const rows = [3, 4, 6, 7].flatMap(head => [undefined, said(head)].map(last =>
-    ({ conversation: "c", head, read: 2, unread: head - 2, mentions: 0, last }) as ListRow));
+  const rows = [3, 4, 6, 7].map(head =>
+    ({ conversation: "c", head, read: 2, unread: head - 2, mentions: 0, last: said(head) }) as ListRow);
   const pairs = rows.flatMap(first => rows.map(second => [first, second]));
   for (const events of pairs.flatMap(pair => interleavings<ListRow | Message>(pair, messages))) {
     const order = JSON.stringify(events);
-    const list = new ConversationList(session, "ada", [], (_, row) => assert.equal(row!.unread, row!.head - 2, order));
+    const list = new ConversationList(session, [], (_, row) => assert.equal(row!.unread, row!.head - 2, order));
     events.forEach(x => "seq" in x ? list.add(x) : list.update(x));
-    assert.deepEqual([list.get("c")!.unread, list.get("c")!.last!.seq], [5, 7], order);
+    assert.deepEqual([list.rows.get("c")!.unread, list.rows.get("c")!.last!.seq], [5, 7], order);
   }
 });

@@ -31,7 +31,7 @@ class FakeNode implements Socket {
     return this;
   }
 
-  letIn(nodes: string[] = [], features?: string[]): this {
+  letIn(nodes: string[] = [], features = ["exact_list"]): this {
     this.onopen!(undefined as never);
     return this.push({ id: 1, welcome: { nodes, features, deployment: "1", credit_sends: 999, credit_bytes: 1e6 } },
       { id: 2, session: { device: "d", token: "t", time: 5e15 } });
@@ -133,19 +133,22 @@ test("a device that comes back asks for the changes of its list, and drops remov
     await until(asked);
     from.push({ id: asked()!.id, conversations: page });
   }
-  const first = (await node(0)).letIn([], ["changes"]);
+  const stores = (cursor: string) => becomes(async () => (await chat.store.read("identity"))[0]?.listed, cursor);
+  const first = (await node(0)).letIn([], ["changes", "exact_list"]);
   await chat.settled();
   first.push({ conversation: row("a") }).close();
-  const second = (await node(1)).letIn([], ["changes"]);
+  const second = (await node(1)).letIn([], ["changes", "exact_list"]);
   await answer(second, undefined, { conversations: [], cursor: "1" });
+  await stores("1");
   second.close();
-  const third = (await node(2)).letIn([], ["changes"]);
+  const third = (await node(2)).letIn([], ["changes", "exact_list"]);
   await answer(third, "1", { conversations: [row("b")], cursor: "2", more_changes: true });
   await answer(third, "2", { conversations: [], cursor: "3", removed: ["a"] });
   const stored = async () => (await chat.store.read("list")).map(x => x.conversation);
   await becomes(stored, ["b"]);
+  await stores("3");
   third.close();
-  await answer((await node(3)).letIn([], ["changes"]), "3", { conversations: [row("d")], cursor: "4", too_old: true });
+  await answer((await node(3)).letIn([], ["changes", "exact_list"]), "3", { conversations: [row("d")], cursor: "4", too_old: true });
   await becomes(stored, ["d"]);
 });
 
@@ -160,7 +163,7 @@ test("only a node with the feature apps gets its fields", async t => {
   await assert.rejects(chat.createRoom("r", [], { history: "shared" }), { code: "unsupported" });
   assert.deepEqual([...older.got("change_room"), ...older.got("create_room")], []);
   older.close();
-  const newer = (await node(1)).letIn([], ["apps"]);
+  const newer = (await node(1)).letIn([], ["apps", "exact_list"]);
   await becomes(() => newer.got("history").map(x => x.shared), [true]);
 });
 

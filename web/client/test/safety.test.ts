@@ -72,7 +72,7 @@ suite("safety", () => node.remove(), () => {
     await room.recall(first.seq);
     for (const view of [...views, theirs.view()])
       await becomes(() => [last(view).text, last(view).reactions], ["hello", { "+1": 1 }]);
-    assert.deepEqual(views.map(view => last(view).reacted), [["+1"], []]);
+    assert.deepEqual(views.map(view => last(view).reacted ?? []), [["+1"], []]);
     await becomes(async () => JSON.stringify(await bob.store.read("messages")).includes("rude"), false);
   });
 

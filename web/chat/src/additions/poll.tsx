@@ -1,7 +1,6 @@
 // The answers of a poll in its message, and the list of its voters.
 
 import { h } from "preact";
-import { useState } from "preact/hooks";
 
 import { allowedActions } from "../message/allowed.js";
 import { useUnexpired } from "../message/expiry.js";
@@ -22,19 +21,14 @@ export function Poll(props: ActiveProps) {
   const mayVote = allowedActions(useSession(), props.room, props.message).react;
   const { conversation, message: { seq, poll, tally }, tabIndex } = props;
   const { options, votes = 1, ends } = poll!;
-  const { counts = [], voters = 0 } = tally ?? {};
-  /** A second click builds on the vote that is still on its way. */
-  const [pending, setPending] = useState<number[]>();
-  const chosen = pending ?? tally?.chosen ?? [];
+  const { counts = [], voters = 0, chosen = [] } = tally ?? {};
   const hasEnded = useUnexpired([{ expires: ends }]).length === 0 || Boolean(tally?.ended);
   const isClosed = hasEnded || !mayVote || conversation.sealed;
   const toggle = (option: number) => {
     const next = chosen.includes(option) ? chosen.filter(x => x !== option) : [...votes > 1 ? chosen : [], option];
     if (next.length > votes)
       return toast(t("chooseUpTo", votes));
-    setPending(next);
-    attempt(conversation.vote(seq, next).catch(reworded({ too_late: "poll_ended" }))
-      .finally(() => setPending(latest => latest === next ? undefined : latest)));
+    attempt(conversation.vote(seq, next).catch(reworded({ too_late: "poll_ended" })));
   };
   const facts = hasEnded ? [t("pollEnded")]
     : [votes > 1 && t("chooseUpTo", votes), ends && t("until", dateAndTime(ends))];

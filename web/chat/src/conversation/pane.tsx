@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useCallback, useMemo, useState } from "preact/hooks";
 
-import { draftKey, isMuted, type Conversation, type Shown } from "../client.js";
+import { draftKey, isMuted, type Conversation } from "../client.js";
 import { Composer } from "../composer/composer.js";
 import { focusComposer } from "../composer/focus.js";
 import { useTasks } from "../composer/task.js";
@@ -54,7 +54,7 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
     focusComposer();
   };
   const { peer } = conversation;
-  const readOnly = session.people.isBlocked(peer ?? "") ? "youBlocked" : whyReadOnly(room, messages);
+  const readOnly = session.people.isBlocked(peer ?? "") ? "youBlocked" : whyReadOnly(room);
   const writable = !readOnly && !locked;
   const shownPanel = thread ? undefined : panel;
   return (
@@ -85,10 +85,10 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
   );
 }
 
-function whyReadOnly(room: Room, messages: Shown[]): TextKey | undefined {
+function whyReadOnly(room: Room): TextKey | undefined {
   if (room.conversation.peer) // A direct chat whose stay has ended opens again with the user's next message.
     return room.conversation.peer === deletedName ? "peerDeleted" : undefined;
-  if ([...messages, room.conversation.last].some(item => item?.type === "event" && item.event_kind === "dissolved"))
+  if (room.isDissolved)
     return "error_dissolved";
   if (room.conversation.info?.last_seq)
     return "error_not_member";

@@ -45,7 +45,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
                 {draft ? <><em>{t("draft")} </em><bdi>{draft}</bdi></> : <>
                   {by && <span class="by">{by}</span>}
                   {medium && <Thumbnail file={medium} />}
-                  <span dir={last?.type === "event" ? undefined : "auto"}>{text}</span>
+                  <span dir="auto">{text}</span>
                 </>}
               </small>
               {mentions > 0 && <b class="badge mentions" role="img" aria-label={t("mentionCount", mentions)}>@</b>}
@@ -71,6 +71,6 @@ function lastLine({ chat, people }: Session, { latest: last, peer }: Conversatio
     return { text: t("folded") };
   const text = preview(last, people.nameOf, previewLength);
   const author = last.sender === chat.user ? t("you") : people.nameOf(last.sender);
-  const by = last.type === "event" || last.sender === peer || !text ? "" : t("authorAndText", author, "");
+  const by = last.sender === peer || !text ? "" : t("authorAndText", author, "");
   return { by, text, medium: firstMedium(last) };
 }

@@ -85,10 +85,11 @@ export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThrea
   );
 }
 
-/** An edit, a recall or a reaction that the node has refused. */
-export function RefusedChange({ entry: { key, fields, refused } }: { entry: Entry }) {
+/** An edit, a recall, a reaction or a vote that the node has refused. */
+export function RefusedChange({ entry: { key, fields, refused }, of }: { entry: Entry; of: Shown }) {
   const { chat } = useSession();
-  const change = fields.text ?? fields.reaction ?? t("recall");
+  const change = fields.text ?? fields.reaction
+    ?? fields.options?.map(at => (of as Said).poll?.options[at]).join(", ") ?? t("recall");
   return (
     <p class="error">
       <span role="alert"><q dir="auto">{change}</q> {t("notSent", errorText(refused))}</span>

@@ -129,7 +129,7 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
         openMenu: (anchor: Element) => openMenu(below(anchor)),
       })}>{frame}</Replaceable> : frame}
       {said && said.waiting && <Refusal message={said} begin={begin} />}
-      {message.refused?.map(entry => <RefusedChange key={entry.key} entry={entry} />)}
+      {message.refused?.map(entry => <RefusedChange key={entry.key} entry={entry} of={message} />)}
     </li>
   );
 }

@@ -1,87 +1,17 @@
-// The object that programs use: one user's conversations, contacts and account.
+// The object that programs use, with the requests about one user's list, contacts and account.
 
-import type { Options } from "../device/contract.js";
-import { revoke } from "../device/revoke.js";
-import type { SealingModule } from "../device/sealing_contract.js";
-import { httpUrl } from "../device/session.js";
-import type { State } from "../device/state.js";
-import { download } from "../files/download.js";
-import type { NamedBlob } from "../files/source.js";
-import { upload, type UploadOptions } from "../files/upload.js";
-import { listPatience, logoutTimeout } from "../limits.js";
-import { FallbackStore } from "../store/fallback.js";
-import { indexedDb } from "../store/indexed_db.js";
-import { memory } from "../store/memory.js";
-import { newIdentity, type Entry } from "../store/store.js";
-import { tabStorage } from "../store/tab_storage.js";
-import { Writer } from "../store/writer.js";
-import { Feed } from "../tabs/feed.js";
-import { Tabs } from "../tabs/tabs.js";
-import { getOrAdd, ignore, within } from "../util/basics.js";
-import { Emitter } from "../util/emitter.js";
-import { inPage } from "../util/page.js";
-import { noModule, toError, toProblem, type ParleyError, type Problem } from "../wire/errors.js";
-import { directId, normalize, userId } from "../wire/ids.js";
+import { listPatience } from "../limits.js";
+import { within } from "../util/basics.js";
+import type { ParleyError } from "../wire/errors.js";
+import { normalize } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
 import { passes, type ListFilter } from "../wire/list_filter.js";
-import { atTime, clientId } from "../wire/messages.js";
-import { marked, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type {
-  Access, Contact, ConversationInfo, Device, Extras, Fields, FileRef, FoundPage, Frame, Happened, HistoryAccess,
-  Invitation, ListPage, Message, MessageFilter, OneOf, Presence, Privacy, Profile, PushState, PushTarget, QuietHours,
-  Reason, Receipt, Report, Requests, RoomInfo, Said, Scheduled, Signal, Thread, Thumbnail, Unknown,
+  Access, Contact, Device, Extras, FoundPage, HistoryAccess, Invitation, ListPage, MessageFilter, OneOf, Privacy,
+  Profile, PushState, PushTarget, QuietHours, Reason, Report, Requests, RoomInfo, Scheduled, Thread,
 } from "../wire/types.js";
-import { Clock } from "./clock.js";
-import { Conversation } from "./conversation.js";
-import { fileRequest } from "./file_requests.js";
-import { Outbox } from "./outbox.js";
-import { Permissions } from "./permissions.js";
-import { Profiles } from "./profiles.js";
-import { Uploads } from "./uploads.js";
-
-interface Events {
-  state: State;
-  /** What others wrote, and this user on other devices: each once, in order. Every tab gets it. */
-  message: Said;
-  /** The node announced a conversation, or another device changed it. */
-  conversation: ConversationInfo;
-  /** A conversation's row of the list has changed, for any reason. */
-  change: Conversation;
-  /** The user's rights have changed. */
-  can: Chat["can"];
-  contact: Contact;
-  presence: Presence;
-  receipt: Receipt;
-  typing: { conversation: string; user_id: string };
-  signal: Signal;
-  /** A scheduled message of the user has a new state. It is not repeated after a reconnect. */
-  scheduled: Scheduled;
-  /** The user has read, followed or unfollowed a thread, on any device. */
-  thread: Thread;
-  /** The user was invited to a room, or with `until` 0 that is over. */
-  invitation: Invitation;
-  /** For admins: a new entry in the log of a room. It is not repeated after a reconnect. */
-  logged: Happened | Unknown;
-  /** Another device of the user has logged in for the first time. */
-  device_added: Device;
-  /** The node refused a message or a revision for good. It stays in the views until `drop`. */
-  refused: Entry;
-  /**
-   * The node was restored from a backup, or is another deployment. Views and lists load anew by themselves. Messages,
-   * seqs and links to files that the program has kept are void.
-   */
-  reset: undefined;
-  /** @internal Rows, messages and profiles were forgotten, after a restore or because the device is logged out. */
-  forgot: undefined;
-  /** @internal A display name or an avatar in `profiles` has changed. */
-  profiles: undefined;
-  /** The store is missing, full or broken, or has no room for a file. The chat goes on in memory. */
-  store_failed: undefined;
-  /** @internal Keys, identities or groups of sealed conversations have changed. */
-  keys: undefined;
-  /** Every push but messages, as it came. */
-  push: Frame;
-}
+import { ChatCore } from "./chat_core.js";
+import type { Conversation } from "./conversation.js";
 
 export type ListTotals = Required<Pick<ListPage, "total" | "unread" | "muted_unread" | "mentions">>;
 
@@ -92,162 +22,26 @@ export interface ListOptions extends ListFilter, Extras {
   page?: string;
 }
 
-/** Pushes that are events of the same name. */
-const pushEvents = [
-  "conversation", "contact", "presence", "receipt", "typing", "thread", "invitation", "logged", "device_added",
-  "signal", "scheduled",
-];
-
-export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
-
-export class Chat extends Emitter<Events> {
-  declare readonly user: string;
-  declare readonly userId: string;
-  declare readonly url: string;
-  #profiles = new Profiles(() => this.emit("profiles", undefined));
-  /** By name: the people of the cache, and of the answers to this tab. Nodes do not push changes of profiles. */
-  readonly profiles: Map<string, Profile> = this.#profiles.all;
-  /** @internal The names of the profiles that the node has given on this connection. */
-  readonly renewed = this.#profiles.renewed;
-  /** @internal Resolves when the chat has the stored list, outbox, profiles and rights. */
-  declare readonly cacheLoaded: Promise<unknown>;
-  /** @internal */
-  declare readonly store: FallbackStore;
-  /** @internal */
-  declare readonly outbox: Outbox;
-  /** @internal */
-  declare readonly clock: Clock;
-  /** @internal */
-  declare readonly sealing: Options["sealing"];
-  /** @internal */
-  declare readonly temporary: boolean;
-  #tabs: Tabs;
-  #feed: Feed;
-  #closing = new AbortController();
-  #conversations = new Map<string, Conversation>();
-  #directIds = new Map<string, string>(); // By name: hashing costs more than sending.
-  #watched = new Set<string>();
-  #presences = new Map<string, Presence>();
-  #rights = new Permissions(() => this.emit("can", this.can));
-  /** The last attempt to connect has failed. */
-  #wasOffline = false;
-  #patience: Promise<unknown> | undefined;
-  /** The `resets` of the device's identity to which this tab's conversations belong. */
-  #resets: number | undefined;
-  /** A page keeps no token after a logout, because other people may use the browser. */
-  #revokesLater: boolean;
-
-  constructor(url: string, options: Options) {
-    super();
-    const user = this.user = normalize(options.user);
-    this.userId = userId(user);
-    this.url = httpUrl(new URL(url).href);
-    const name = storeName(url, user);
-    const { signal } = this.#closing;
-    const inBrowser = inPage() && !options.store;
-    const temporary = this.temporary = options.temporary || (inBrowser && !navigator.locks);
-    const shared = inBrowser && !temporary;
-    this.store = new FallbackStore(() =>
-      options.store ?? (shared ? indexedDb(name, options.erasable) : inBrowser ? tabStorage(name) : memory()));
-    this.store.on("failed", () => this.emit("store_failed", undefined));
-    this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
-    this.store.on("ended", error => signal.aborted || void this.end(toProblem(error)));
-    this.#revokesLater = !!options.store && !options.store.delete;
-    this.clock = new Clock(this.store, signal, () => this.#conversations.forEach(x => x.expire()));
-    const uploads = new Uploads(this, isFull => {
-      tabs.takeLead();
-      if (isFull)
-        this.emit("store_failed", undefined);
-    });
-    const tabs: Tabs = this.#tabs =
-      new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal, uploads.upload);
-    this.sealing = options.sealing;
-    this.outbox = new Outbox(this.store, tabs, uploads, !!options.sealing);
-    this.outbox.on("change", entry => {
-      const conversation = this.conversation(entry.conversation);
-      conversation.peer ??= entry.peer;
-      conversation.changed();
-    });
-    this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
-      (message, own) => this.#onMessage(message, !own));
-    tabs.on("state", state => this.#onState(state));
-    tabs.on("reset", resets => this.#onReset(resets));
-    tabs.on("skew", skew => this.#onSkew(skew));
-    tabs.on("done", ([, message]) => // In a live room, only the push has a rewritten text.
-      message && !this.conversation(message.conversation).live.has(clientId(message.client_id))
-      && this.#onMessage(message, false));
-    tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
-    tabs.on("info", info => this.conversation(info.conversation).update(info));
-    tabs.on("revised", id => this.conversation(id).views().forEach(view => view.renew()));
-    tabs.on("dropped", isLoggedOut => isLoggedOut ? this.#forget() : this.#reconnected());
-    tabs.on("push", push => this.#onPush(push));
-    tabs.on("sealed", id => this.conversation(id).markSealed());
-    tabs.on("keys", reopen => this.#onKeys(reopen));
-    tabs.on("logout", () => void this.#endAsLoggedOut());
-    this.cacheLoaded =
-      Promise.all([this.#profiles.load(this.store), this.#loadRights(), this.#loadList(), this.outbox.load()]);
-  }
-
-  get state(): State {
-    return this.#tabs.state;
-  }
-
-  /** The user's rights. `profile()` loads them, and they then stay current. It needs the feature `policy`. */
-  get can(): readonly string[] | undefined {
-    return this.#rights.now;
-  }
-
-  /** Waits for the outcome of the current attempt to connect. Returns whether the chat is online. */
-  async settled(): Promise<boolean> {
-    while (this.state.name === "connecting")
-      await new Promise<void>(resolve => {
-        const stop = this.#tabs.on("state", () => resolve(stop()));
-      });
-    return this.state.name === "online";
-  }
-
-  /** @internal The same for a caller that has a cache to show. On a dead network an attempt takes long to fail. */
-  async settledSoon(): Promise<boolean> {
-    if (this.state.name === "connecting")
-      await (this.#patience ??= within(listPatience, this.settled()));
-    return this.state.name === "online";
-  }
-
-  /** Microseconds since 1970 by the node's clock, to compare with `expires`. It needs no connection. */
-  now(): number {
-    return this.clock.now();
-  }
-
-  /** Connects now: without the pause while offline, or again after a refusal. */
-  reconnect(): void {
-    this.#tabs.reconnect();
-  }
-
+export class Chat extends ChatCore {
   // -- conversations -----------------------------------------------------------------------------
 
   /** A page of the user's conversations. Without a connection, the first page comes from the store. */
   async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
     const { which = "shown" } = options;
-    const online = await (this.#wasOffline ? within(listPatience, this.settled()) : this.settled());
+    const online = await (this.wasOffline ? within(listPatience, this.settled()) : this.settled());
     const answer = (online || options.page || this.state.name === "refused")
       && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
         if (options.page || !error.retryable)
           throw error;
       });
     const { conversations, next }: ListPage = answer || {
-      conversations: (await this.#loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
+      conversations: (await this.loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
         .filter(x => passes(x, options))
         .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
     };
     if (answer && options.with?.includes("data"))
       conversations.forEach(row => this.conversation(row.conversation).takeData(row));
     return Object.assign(conversations.map(x => this.conversation(x.conversation)), next && { next });
-  }
-
-  /** @internal The conversations that this tab knows, with those of the stored list. */
-  async known(): Promise<Conversation[]> {
-    await this.cacheLoaded;
-    return [...this.#conversations.values()];
   }
 
   /** For a badge: the number of shown conversations that pass a filter, and of their unread messages. */
@@ -290,17 +84,6 @@ export class Chat extends Emitter<Events> {
     return (await this.request<{ rooms: RoomInfo[] }>("find_rooms", { prefix })).rooms;
   }
 
-  /** The direct chat with a user. It need not exist before the first message. */
-  with(name: string): Conversation {
-    const found = this.conversation(getOrAdd(this.#directIds, name, () => directId(this.user, name)));
-    found.peer ??= normalize(name);
-    return found;
-  }
-
-  conversation(id: string): Conversation {
-    return getOrAdd(this.#conversations, id, () => new Conversation(this, id));
-  }
-
   /**
    * With `history: "shared"`, members who join later may read all that was written before. With `sealed`, the room is
    * encrypted end to end from its first message.
@@ -316,59 +99,6 @@ export class Chat extends Emitter<Events> {
     return this.pages("invitations", "invitations", {});
   }
 
-  /** Resolves when the store has all that was put into the outbox so far, with the copies of its files. */
-  saved(): Promise<void> {
-    return this.outbox.saved();
-  }
-
-  /** Removes an entry from the outbox, and ends its upload. False: its request has left. It needs no connection. */
-  cancel(key: string): Promise<boolean> {
-    return this.outbox.cancel(key);
-  }
-
-  /** Tries a refused message or revision again. */
-  retry(key: string): void {
-    const entry = this.outbox.entries.get(key);
-    if (entry)
-      this.conversation(entry.conversation).retry(key, entry.member, entry.fields);
-  }
-
-  /** Removes a refused message or revision from the outbox. */
-  drop(key: string): void {
-    this.outbox.drop(key);
-  }
-
-  /** Uploads a file for a message or an avatar. It resumes after a broken connection. */
-  upload(file: NamedBlob, options?: UploadOptions): Promise<FileRef> {
-    return upload(file, (path, init) => fileRequest(this, path, init, options?.conversation), options);
-  }
-
-  /**
-   * Fetches a file or a thumbnail of a message. One of a sealed message is checked and decrypted. For that, and with
-   * `bytes`, React Native gets a stand-in that has `arrayBuffer`.
-   */
-  async download(file: FileRef | Thumbnail, options?: { signal?: AbortSignal; bytes?: boolean }): Promise<Blob> {
-    const blob = await download(this.link(file.url ?? ""), options?.signal, options?.bytes || !!file.key);
-    return file.key ? (await this.sealingModule()).openFile(file, blob) : blob;
-  }
-
-  /** @internal */
-  async sealingModule(): Promise<SealingModule> {
-    if (!this.sealing)
-      throw toError(noModule);
-    return this.sealing();
-  }
-
-  /** @internal The leading tab asks the node, unless it has done so on this connection. */
-  isSealed(conversation: string): Promise<boolean> {
-    return this.request("is_sealed", { conversation });
-  }
-
-  /** Makes the `url` of a file or an avatar absolute. */
-  link(path: string): string {
-    return new URL(path, this.state.url ?? this.url).href;
-  }
-
   // -- people ------------------------------------------------------------------------------------
 
   contacts(which: ContactList = "contacts"): Promise<Contact[]> {
@@ -378,18 +108,6 @@ export class Chat extends Emitter<Events> {
   /** `text` is the greeting of a request, or the remark. */
   async changeContact(name: string, change: ContactChange, text?: string): Promise<void> {
     await this.request("change_contact", { name, change, text });
-  }
-
-  async profile(name = this.user): Promise<Profile> {
-    const setRights = normalize(name) === this.user ? this.#rights.ask() : undefined;
-    const profile = await this.request<Profile>("profile", { name }).catch((error: ParleyError) => {
-      if (error.code === "unknown_user")
-        this.#profiles.doubt(normalize(name));
-      throw error;
-    });
-    this.#profiles.take([profile]);
-    setRights?.(profile.can);
-    return profile;
   }
 
   /** Up to 256 profiles. Unknown names are left out. */
@@ -431,21 +149,6 @@ export class Chat extends Emitter<Events> {
     return this.pages("devices", "devices", {});
   }
 
-  /** The presence of these users now. `presence` events follow, also after a reconnect. */
-  async watch(names: string[]): Promise<Presence[]> {
-    names = names.map(normalize);
-    names.forEach(name => this.#watched.add(name));
-    const presences = await this.pages<Presence>("ask_presence", "presences", { names, wish: "watch" });
-    presences.forEach(value => this.#onPush({ member: "presence", value }));
-    return presences;
-  }
-
-  async unwatch(names: string[]): Promise<void> {
-    names = names.map(normalize);
-    names.forEach(name => this.#watched.delete(name));
-    await this.request("ask_presence", { names, wish: "unwatch" });
-  }
-
   // -- push notifications ------------------------------------------------------------------------
 
   /** The node's push apps, whether this device has a token for each, and the user's quiet hours. */
@@ -462,190 +165,5 @@ export class Chat extends Emitter<Events> {
   /** In these hours the user's notifications make no sound. Without `hours` there are none. */
   setQuietHours(hours?: Required<QuietHours>): Promise<PushState> {
     return this.request("set_quiet_hours", hours);
-  }
-
-  // -- any request -------------------------------------------------------------------------------
-
-  /** A request of docs/build/protocol.md, with the names of JSON. It waits up to 30 s, and is not repeated. */
-  async request<T = Fields>(member: string, fields: object = {}): Promise<T> {
-    // The leading tab checks this again, unless it is of an earlier release.
-    const plainFor = plainAddressee(this.user, member, fields);
-    const isSealed =
-      plainFor && (this.conversation(plainFor).sealed || (this.sealing && await this.isSealed(plainFor)));
-    if (isSealed && !(member === "search" && this.sealing))
-      throw notEncrypted(member);
-    const answer = await this.#tabs.request<T & { people?: Profile[] }>(isSealed ? "sealing" : member,
-      isSealed ? { method: member, values: [plainFor, fields] } : fields);
-    this.#profiles.take(answer?.people ?? [], fields);
-    return answer;
-  }
-
-  /** The rows in `field` of all pages of a list. */
-  async pages<T = unknown>(member: string, field: string, fields: object, page?: string): Promise<T[]> {
-    const all: T[] = [];
-    do {
-      const answer = await this.request(member, { ...fields, page });
-      all.push(...answer[field] as T[]);
-      page = answer.next as string | undefined;
-    } while (page);
-    return all;
-  }
-
-  // -- the end -----------------------------------------------------------------------------------
-
-  /** Unsent messages stay in the store. Their promises reject with `closed`. */
-  close(): Promise<void> {
-    return this.end();
-  }
-
-  /** Ends the chat in all tabs, empties the store, and revokes the token if the node can be reached. */
-  async logout(): Promise<void> {
-    this.#tabs.post("logout");
-    await this.#endAsLoggedOut();
-    await new Writer(this.store, ignore).claim(); // A leader that is suspended now can write no more.
-    const [identity] = await this.store.read("identity");
-    const ended = [identity?.token || [], identity?.ended ?? []].flat();
-    await this.store.clear();
-    const [, left] = await Promise.all([
-      within(logoutTimeout, this.store.delete()), // A suspended tab holds the deletion up until it wakes or ends.
-      revoke(this.state.url ?? this.url, this.user, ended),
-    ]);
-    if (left[0] && this.#revokesLater)
-      await this.store.save([["identity", "me", { ...newIdentity(), ended: left }]]);
-  }
-
-  /** @internal */
-  async end(problem: Problem = { code: "closed", text: "closed" }): Promise<void> {
-    this.#closing.abort();
-    const saved = [this.outbox.close(problem), this.#tabs.close(problem)];
-    this.#tabs.emit("state", this.state);
-    await Promise.all(saved);
-  }
-
-  #endAsLoggedOut(): Promise<void> {
-    this.profiles.clear();
-    this.outbox.entries.clear();
-    const ended = this.end({ code: "logged_out", text: "logged out" });
-    this.#feed.clear();
-    return ended;
-  }
-
-  async #loadRights(): Promise<void> {
-    this.#rights.assume((await this.store.read("identity"))[0]?.rights);
-    if (this.state.name === "online")
-      this.#renewRights();
-  }
-
-  // -- events of the device ----------------------------------------------------------------------
-
-  /** Rows that an event brings during the read are newer than the stored ones. */
-  async #loadList(): Promise<ConversationInfo[]> {
-    const before = new Set([...this.#conversations.values()].map(x => x.row));
-    const [rows, [identity]] = await Promise.all([this.store.read("list"), this.store.read("identity")]);
-    this.#resets ??= identity?.resets ?? 0;
-    if (identity?.skew) // A tab that was not there during the login has missed the event.
-      this.clock.setSkew(identity.skew);
-    identity?.sealed?.forEach(id => this.conversation(id).markSealed());
-    for (const row of rows) {
-      const conversation = this.conversation(row.conversation);
-      const info = conversation.row;
-      if (!info || (before.has(info) && row.head + row.read > info.head + info.read))
-        conversation.update(row);
-    }
-    return rows;
-  }
-
-  #onState(state: State): void {
-    if (state.name !== "connecting")
-      this.#wasOffline = state.name === "offline";
-    if (state.name === "online") {
-      if (state.resets && state.resets > (this.#resets ?? Infinity))
-        this.#onReset(state.resets);
-      void this.outbox.load();
-      void this.#feed.load();
-      void this.#loadList();
-      this.#patience = undefined;
-      this.renewed.clear();
-      this.#reconnected();
-    }
-    if (state.code !== "closed")
-      this.emit("state", state);
-  }
-
-  #reconnected(): void {
-    this.#renewRights();
-    this.#conversations.forEach(x => x.reconnected());
-  }
-
-  #renewRights(): void {
-    if (this.can)
-      this.profile().catch(ignore);
-  }
-
-  #onReset(resets: number): void {
-    this.#resets = resets;
-    this.#feed.clear();
-    this.#forget();
-    this.emit("reset", undefined);
-  }
-
-  #forget(): void {
-    this.profiles.clear();
-    this.#conversations.forEach(x => x.forget());
-    this.emit("forgot", undefined);
-  }
-
-  /** Without a login, the device's clock was set. Views may have erased messages before their time then. */
-  #onSkew(skew: number): void {
-    this.clock.setSkew(skew);
-    if (this.state.name === "online")
-      this.#conversations.forEach(x => x.reconnected());
-  }
-
-  #onMessage(message: Message, isNews: boolean): void {
-    const conversation = this.conversation(message.conversation);
-    message = atTime(message, this.now());
-    message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
-    conversation.add(message);
-    if (isNews && message.type === "message")
-      this.emit("message", message);
-  }
-
-  #onKeys(reopen: boolean): void {
-    for (const conversation of this.#conversations.values())
-      if (reopen && conversation.sealed)
-        conversation.views().forEach(view => view.reset());
-    this.emit("keys", undefined);
-  }
-
-  #onPush(push: Frame): void {
-    const { member, value } = push;
-    if (member === "receipt") {
-      this.conversation(value.conversation).receipt(value);
-    } else if (member === "typing") {
-      void this.conversation(value.conversation).typed(value.user_id);
-    } else if (member === "signal" || member === "scheduled") {
-      this.conversation(value.conversation).emit(member, value);
-    } else if (member === "hidden") {
-      this.conversation(value.conversation).views().forEach(view => view.erase(value.seqs, "hidden"));
-    } else if (member === "can" && value.conversation) { // Its list ignores the user's rights.
-      void this.conversation(value.conversation).renewMembers();
-    } else if (member === "can") {
-      if (value.stale)
-        this.#renewRights();
-      else
-        this.#rights.ask()(value.can);
-      this.#conversations.forEach(x => void x.renewMembers()); // The right `invite` is a permission in rooms too.
-    } else if (member === "presence") {
-      this.#presences.set(value.name, value);
-    } else if (member === "presence_forgotten") {
-      this.#presences.forEach(x => this.emit("presence", { ...x, state: "offline" }));
-      this.#presences.clear();
-      if (this.#watched.size)
-        this.watch([...this.#watched]).catch(ignore);
-    }
-    if (pushEvents.includes(member))
-      this.emit(member as keyof Events, value as never);
-    this.emit("push", push);
   }
 }

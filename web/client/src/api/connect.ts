@@ -2,7 +2,8 @@ import type { Options, SignInOptions } from "../device/contract.js";
 import { closeDelay } from "../limits.js";
 import { delay } from "../util/basics.js";
 import { inPage } from "../util/page.js";
-import { Chat, storeName } from "./chat.js";
+import { Chat } from "./chat.js";
+import { storeName } from "./chat_core.js";
 import { userOf } from "./user_of.js";
 
 const shared = new Map<string, SharedChat>();

@@ -3,16 +3,16 @@
 import type { Phase } from "../device/contract.js";
 import { hasContent } from "../device/sender.js";
 import type { Attachment, Progress } from "../files/upload.js";
-import { keptRefusals, listRetryAfter } from "../limits.js";
+import { keptRefusals, listRetryAfter, maxOutbox } from "../limits.js";
 import { sweepCopies } from "../store/copies.js";
 import type { FallbackStore } from "../store/fallback.js";
 import { readOutbox, tableOf, type Change, type Entry } from "../store/store.js";
 import type { Tabs } from "../tabs/tabs.js";
 import { reasonOf } from "../util/abort.js";
-import { delay, ignore, randomId } from "../util/basics.js";
+import { delay, getOrAdd, ignore, randomId } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { fileProblem, toError, type ParleyError, type Problem } from "../wire/errors.js";
-import { storedOf } from "../wire/messages.js";
+import { pick, storedOf } from "../wire/messages.js";
 import type { Stored } from "../wire/types.js";
 import type { Prepare, Uploads } from "./uploads.js";
 
@@ -32,6 +32,8 @@ let lastTime = 0;
 
 export class Outbox extends Emitter<{ change: Entry }> {
   readonly entries = new Map<string, Entry>();
+  /** The same by conversation. */
+  readonly queues = new Map<string, Map<string, Entry>>();
   /** By key, for the entries whose files are on their way. */
   readonly progress = new Map<string, [Phase, number]>();
   #store: FallbackStore;
@@ -73,6 +75,8 @@ export class Outbox extends Emitter<{ change: Entry }> {
     const result = new Promise<Stored>((resolve, reject) => {
       if (this.#closed)
         throw toError(this.#closed);
+      if (this.entries.size >= maxOutbox)
+        throw toError({ code: "outbox_full", text: `the outbox has ${maxOutbox} entries`, retryable: true });
       // A copy, because the caller may change the content, and a framework's proxy cannot be stored.
       const entry = JSON.parse(JSON.stringify({ ...draft, key, time, files: files[0] && "waiting" })) as Entry;
       this.#callers.set(key, { ...handling, resolve, reject });
@@ -127,7 +131,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
     const held = this.#uploads.held.get(key);
     if (!before?.refused || before.refused.code === "restored" || this.#closed)
       return;
-    const entry = { ...draft, key, peer: before.peer, time: before.time, files: before.files };
+    const entry = { ...draft, ...pick(before, ["key", "peer", "time", "files", "unseenFrom"]) };
     this.#write(entry, [tableOf(before), key]);
     this.#set(entry);
     held?.ready.catch(() => this.#hold(key, held.originals, held.prepare));
@@ -173,7 +177,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
 
   #write(entry: Entry, ...first: Change[]): void {
     this.#saved = this.#store.save([...first, [tableOf(entry), entry.key, entry]])
-      .then(() => this.#tabs.broadcast("outbox"));
+      .then(() => this.#tabs.saved(entry));
   }
 
   #hold(key: string, files: Attachment[], prepare?: Prepare): void {
@@ -188,6 +192,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
     lastTime = Math.max(lastTime, entry.time);
     this.#changed?.add(entry.key);
     this.entries.set(entry.key, entry);
+    getOrAdd(this.queues, entry.conversation, () => new Map<string, Entry>()).set(entry.key, entry);
     const caller = this.#callers.get(entry.key);
     if (entry.refused) {
       caller?.reject(toError(entry.refused));
@@ -210,6 +215,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
     const caller = this.#callers.get(key);
     this.#changed?.add(key);
     this.entries.delete(key);
+    this.queues.get(entry?.conversation ?? "")?.delete(key);
     this.#callers.delete(key);
     this.progress.delete(key);
     this.#uploads.release(key);

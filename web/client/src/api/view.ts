@@ -6,13 +6,12 @@ import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
-import { clientId, expiryOf, isOnlyForThread, namesIn, tombstone } from "../wire/messages.js";
+import { eraseExpired, fold, includesUpTo, removeReplaced, type Records } from "../wire/fold.js";
+import { clientId, expiryOf, isOnlyForThread, namesIn, outdatedBy, targetOf, tombstone } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
-import type {
-  ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Revision, Said, Tally,
-} from "../wire/types.js";
+import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Said } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
-import { currentMessages, eraseExpired, withEntry, type Shown } from "./timeline.js";
+import { withEntry, type Shown } from "./timeline.js";
 
 /** As many records as a node gives at once. */
 const maxPage = 256;
@@ -38,20 +37,17 @@ interface ViewedConversation {
   readonly names: Map<string, string>;
   readonly live: ReadonlyMap<string, Message>;
   readonly subscriptions: Map<unknown, View>;
-  load(seq: number): Promise<Message | undefined>;
   entries(): Entry[];
   loadCache(): Promise<Message[]>;
   loadMembers(): Promise<void>;
   loadThreadsApart(): Promise<void>;
 }
 
-/** All records from seq `first` to `last`. */
+/** All messages from seq `first` to `last`. */
 interface Page {
   messages: Message[];
   first: number;
   last: number;
-  /** The seqs in that range that the view had before it asked. */
-  replaces: number[];
   /** The messages include their revisions up to this seq, at least. */
   asOf: number;
 }
@@ -70,13 +66,11 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   #keys = new Map<string, string>();
   /** The names whose profiles were asked for since the last login. */
   #asked = new Set<string>();
-  #records = new Map<number, Message>();
-  /** For the records of history: the seq up to which they include their revisions. */
-  #asOf = new WeakMap<Message, number>();
+  #records: Records = new Map();
   /** The first and the last seq that are shown. */
   #from = 0;
   #to = Infinity;
-  /** The records are from the node. Those of the cache may have gaps. */
+  /** The records are from the node, not from the cache. */
   #confirmed = false;
   /** From `#from` up to this seq no record is missing. */
   #complete = 0;
@@ -115,17 +109,12 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   /** The first and the last seq between which the view lacks nothing. Undefined while it shows the cache. */
   get range(): [first: number, last: number] | undefined {
-    const last = this.atEnd ? [...this.#records.keys()].reduce((a, b) => Math.max(a, b), 0) : this.#to;
-    return this.#confirmed ? [this.#from, last] : undefined;
+    return this.#confirmed ? this.cachedRange : undefined;
   }
 
-  /** @internal The last seqs that the view shows from the cache without a gap. */
-  get cachedRange(): [first: number, last: number] | undefined {
-    const last = Math.max(0, ...this.#records.keys());
-    let first = last;
-    while (first > this.#from && this.#records.has(first - 1))
-      --first;
-    return last ? [first, last] : undefined;
+  /** @internal The same while it shows the cache, which has no gaps. */
+  get cachedRange(): [first: number, last: number] {
+    return [this.#from, this.atEnd ? [...this.#records.keys()].reduce((a, b) => Math.max(a, b), 0) : this.#to];
   }
 
   /** Oldest first. It is the same array until something changes. */
@@ -234,17 +223,6 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#at = undefined;
   }
 
-  /** @internal Takes the answer to a vote, which may come before its event. */
-  setTally(seq: number, tally: Tally): void {
-    const poll = this.#records.get(seq);
-    if (poll?.type === "message" && tally.seq > (poll.tally?.seq ?? 0)) {
-      const counted = { ...poll, tally };
-      this.#put(counted);
-      this.#asOf.set(counted, this.#asOf.get(poll) ?? 0);
-      this.changed();
-    }
-  }
-
   /** @internal The user may read more or less of the past now, so the window is read anew at about its size. */
   reset(): void {
     this.#inTurn(async online => {
@@ -271,8 +249,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     if (this.#isElsewhere(message) || (!this.#loads && !this.#concerns(message))) // A load may move the window.
       return;
     this.#keep(message);
-    if (message.type === "event" && message.annotation)
-      this.#loadAnnotations(message.target!, message.seq).catch(ignore);
+    if (outdatedBy(message))
+      this.#reload(outdatedBy(message)!, message.seq).catch(ignore);
     if (!message.aside)
       this.#loadPeople(message);
   }
@@ -323,31 +301,27 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#expires = Math.min(this.#expires, expiryOf(record));
   }
 
-  /** The recall of a reaction or of a reply changes a count that only the node has. */
   #keep(message: Message): void {
     if (!this.#records.has(message.seq))
       this.#put(message);
-    const counting = message.type === "revision" && message.change === "recall" && (message.message ?? message.thread);
-    if (counting && this.#records.has(counting))
-      this.#reload(counting).catch(ignore);
     this.changed();
   }
 
   /** Whether this is a view of a thread, and the record is no reply in it and changes no message. */
   #isElsewhere(x: Message): boolean {
-    return !!this.#thread && x.type !== "revision" && !x.aside && (x as Said).thread !== this.#thread;
+    return !!this.#thread && !targetOf(x) && (x as Said).thread !== this.#thread;
   }
 
   /** A reply that is apart counts on its root, but only its thread shows it. */
   #messagesFrom(seq: number): Message[] {
-    return currentMessages(this.#records, seq, this.#chat.user, this.#asOf).filter(x => this.#thread || !x.apart);
+    const first = Math.max(seq, this.#conversation.info?.kept_from ?? 0);
+    return fold(this.#records, this.#chat.user).filter(x => x.seq >= first && (this.#thread || !x.apart));
   }
 
   /** A record behind the window matters only if it revises or answers a message in the window. */
   #concerns(x: Message): boolean {
-    const { message, target, thread } = x as Revision;
-    return (x.seq <= this.#to && !(this.#thread && target))
-      || [message ?? target, thread ?? 0].some(seq => seq <= this.#to && this.#records.has(seq));
+    return (x.seq <= this.#to && !(this.#thread && targetOf(x)))
+      || [targetOf(x), (x as Said).thread].some(seq => seq! <= this.#to && this.#records.has(seq!));
   }
 
   #forgetLater(): void {
@@ -367,29 +341,17 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
         .then(() => this.changed(), ignore);
   }
 
-  /** Without a connection, the next `load` does it. */
-  #reload(seq: number): Promise<void> {
-    return this.#inTurn(async online => {
-      const message = online && await this.#conversation.load(seq);
-      if (message)
-        this.#put(message);
-      this.changed();
-    });
-  }
-
-  /** Waits for running loads, which may bring the message as it was before the event. One read serves a burst. */
-  #loadAnnotations(seq: number, event: number): Promise<void> {
+  /**
+   * Reads a message again that the record with the seq `change` has outdated. It waits for running loads, which may
+   * bring the message as it was before. One read serves a burst. Without a connection, the next `load` does it.
+   */
+  #reload(seq: number, change: number): Promise<void> {
     return this.#inTurn(async online => {
       const held = this.#records.get(seq);
-      if (!online || held?.type !== "message" || seq < this.#from || (this.#asOf.get(held) ?? 0) >= event)
-        return;
-      const asOf = Math.max(event, this.#conversation.info?.head ?? 0);
-      const message = await this.#conversation.load(seq);
-      if (message && this.#records.get(seq)?.type === "message") {
-        this.#put(message);
-        this.#asOf.set(message, asOf);
-        this.changed();
-      }
+      const page = online && held && !(includesUpTo.get(held)! >= change)
+        && await this.#page({ from: seq, to: seq, limit: 1 });
+      if (page)
+        this.#take(page);
     });
   }
 
@@ -414,14 +376,10 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     return earlier.length > this.#pageSize;
   }
 
-  /** A page may hold few messages and many revisions. Pages grow within a run of records that are not shown. */
+  /** The page of an older node may hold few messages and many revisions, so each further one is larger. */
   async #extend(count: number): Promise<void> {
-    for (let limit = this.#pageSize; this.#more && this.get().length < count;) {
-      const { length } = this.get();
+    for (let limit = this.#pageSize; this.#more && this.get().length < count; limit *= 2)
       await this.#read(this.#complete && this.#from - 1, limit);
-      const { aside, apart } = this.#records.get(this.#from) ?? {};
-      limit = (aside || apart) && this.get().length === length ? 2 * limit : this.#pageSize;
-    }
   }
 
   /** Reads forward until the view shows a message at or behind a seq. */
@@ -486,28 +444,26 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Undefined if the chat has ended. A direct chat that does not exist yet is empty. */
   async #page(fields: { from?: number; to: number; back?: true; limit: number }): Promise<Page | undefined> {
     const { from = 0, to, back, limit } = fields;
-    const known = [...this.#records.keys()];
     const head = this.#conversation.info?.head ?? 0;
     const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history", {
       conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage), shared: true, with: this.#with,
-      thread: this.#thread,
+      thread: this.#thread, folded: true,
     }).catch(rethrowRetryable) ?? {};
     if (this.#chat.state.name === "refused")
       return;
     const first = (back && more && messages[0]?.seq) || from;
     const last = (!back && more && messages.at(-1)?.seq) || to || Infinity;
-    const replaces = known.filter(seq => seq >= first && seq <= last);
-    return { messages, first, last, replaces, asOf: Math.max(head, messages.at(-1)?.seq ?? 0) };
+    return { messages, first, last, asOf: Math.max(head, messages.at(-1)?.seq ?? 0) };
   }
 
-  #take({ messages, replaces, asOf }: Page): void {
-    replaces.forEach(seq => this.#records.delete(seq)); // What the page lacks was deleted.
+  #take({ messages, first, last, asOf }: Page): void {
+    removeReplaced(this.#records, first, last, asOf, x => this.#thread || !x.apart);
     for (const message of messages) {
       this.#put(message);
-      this.#asOf.set(message, asOf);
+      includesUpTo.set(message, asOf);
       this.#conversation.names.set(message.sender_id, message.sender);
     }
-    this.#complete = Math.max(this.#complete, messages.at(-1)?.seq ?? 0);
+    this.#complete = Math.max(this.#complete, Math.min(last, asOf));
     this.#confirmed = true;
     this.changed();
   }

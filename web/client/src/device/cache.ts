@@ -7,66 +7,70 @@ import { MessageCache } from "../store/message_cache.js";
 import { PeopleCache } from "../store/people_cache.js";
 import type { Details } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
-import { getOrAdd, ignore } from "../util/basics.js";
+import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
+import { includesUpTo, removeReplaced } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
-import { beginsStay, namesIn } from "../wire/messages.js";
+import { beginsStay, namesIn, outdatedBy } from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
-import { hasContent } from "../wire/protection.js";
 import type {
-  ConversationInfo, Fields, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo,
+  ConversationInfo, Fields, Gone, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo, Said,
 } from "../wire/types.js";
 import type { ConversationList } from "./conversation_list.js";
+import type { Receiver } from "./receiver.js";
 import type { Session } from "./session.js";
 
 /** Its answers come back to `take`, with sealed messages opened. */
 type Request = (member: string, fields: Fields) => Promise<unknown>;
 
+const keptFrom = (row: ConversationInfo) => Math.max(row.first_seq, row.kept_from ?? 0);
+
 export class Cache {
   declare readonly messages: MessageCache;
   declare readonly people: PeopleCache;
-  #user: string;
   #session: Session;
   #store: FallbackStore;
   #writer: Writer;
   #list: ConversationList;
+  #receiver: Receiver;
   #request: Request;
   /** The rows of `details` that were read, each in a list that is empty if the store has none. */
   #details = new Map<string, Promise<Details[]>>();
-  /** By emptied conversation: the users whose profiles were dropped with its messages. */
-  #dropped = new Map<string, string[]>();
-  #refilling = false;
+  #refreshing = false;
 
-  constructor(user: string, session: Session, store: FallbackStore, writer: Writer, bytes: number | undefined,
-    list: ConversationList, request: Request) {
-    this.#user = user;
+  constructor(session: Session, store: FallbackStore, writer: Writer, bytes: number | undefined,
+    list: ConversationList, receiver: Receiver, request: Request) {
     this.#session = session;
     this.#store = store;
     this.#writer = writer;
     this.#list = list;
+    this.#receiver = receiver;
     this.#request = request;
     this.messages = new MessageCache(store, writer, session, bytes);
     this.people = new PeopleCache(store, writer);
   }
 
   /** Takes the next record of its conversation. */
-  add(message: Message, previous = 0): void {
+  add(message: Message): void {
     const id = message.conversation;
-    if (this.#list.get(id)?.last_seq)
+    const outdated = outdatedBy(message);
+    if (this.#list.rows.get(id)?.last_seq)
       return;
-    this.messages.add(message, message.seq > previous + 1);
+    this.messages.add(message);
+    if (outdated)
+      this.markOutdated(id, [outdated]);
     if (message.type === "event" && message.event_kind === "pinned")
       this.#change(id, details => details && void this.#readPins(id).catch(ignore));
   }
 
-  /** Takes the answer to a request. */
-  take(member: string, fields: Fields, answer: unknown): void {
+  /** Takes the answer to a request. `head` is that of its conversation when the request left. */
+  take(member: string, fields: Fields, answer: unknown, head = 0): void {
     if (member === "history") {
-      this.#takePage(fields as Requests["history"], answer as HistoryPage);
+      this.#takePage(fields as Requests["history"], answer as HistoryPage, head);
     } else if (member === "profile") {
       const { name, can } = answer as Profile;
       this.people.add(answer as Profile);
-      if (name === this.#user)
+      if (name === this.#session.identity.user)
         this.#session.update({ rights: can });
     } else if (member === "get_room") {
       const { can, announcement, threads_apart: threadsApart } = answer as RoomInfo;
@@ -106,85 +110,97 @@ export class Cache {
       this.messages.removeBefore(id, Infinity);
       this.#details.set(id, Promise.resolve([]));
       void this.#writer.write(["details", id]);
-    } else if (before && row.first_seq > before.first_seq) {
-      this.messages.removeBefore(id, row.first_seq);
+    } else if (before && keptFrom(row) > keptFrom(before)) {
+      this.messages.removeBefore(id, keptFrom(row));
     }
   }
 
-  /** Drops a conversation's messages and pins until `refill`. Profiles go too: an author may have been erased. */
-  empty(id: string): void {
-    this.messages.inTurn(id, (messages, pins) => {
-      const all = [...messages, ...pins];
-      const names = this.people.doubtful(all.flatMap(namesIn));
-      this.messages.remove("messages", messages);
-      this.messages.remove("pins", pins);
-      names.forEach(name => this.people.forget(name));
-      if (all[0]) {
-        this.#dropped.set(id, names);
-        this.#session.update({ emptied: [...this.#session.identity.emptied ?? [], id] });
-      }
+  /** Notes which cached messages `refresh` must read again. They stay until then. */
+  markOutdated(id: string, seqs = [0]): void {
+    this.messages.change(id, (records, pins) => {
+      const { outdated } = this.#session.identity;
+      const cached = seqs.filter(seq => seq ? records.has(seq) || pins.has(seq) : records.size + pins.size);
+      if (cached.length)
+        this.#session.update({ outdated: withKey(outdated, id, [...new Set([...outdated?.[id] ?? [], ...cached])]) });
     });
   }
 
-  /** Reads the conversations that were emptied, one at a time. */
-  refill(): void {
-    const id = this.#session.identity.emptied?.[0];
-    if (!id || this.#refilling)
+  /** Reads the outdated messages, one conversation at a time. */
+  refresh(): void {
+    const [[id, seqs] = []] = Object.entries(this.#session.identity.outdated ?? {});
+    if (!id || this.#refreshing)
       return;
-    this.#refilling = true;
-    this.#readAgain(id).catch(rethrowRetryable).finally(() => this.#refilling = false).then(() => {
-      this.#session.update({ emptied: this.#session.identity.emptied?.filter(x => x !== id) });
-      this.#dropped.delete(id);
-      this.refill();
-    }, ignore);
+    this.#refreshing = true;
+    this.#readAgain(id, seqs!).catch(rethrowRetryable).then(() => this.messages.after(ignore, () => {
+      const { outdated } = this.#session.identity;
+      if (outdated?.[id] === seqs)
+        this.#session.update({ outdated: withKey(outdated, id) });
+      this.refresh();
+    })).finally(() => this.#refreshing = false).catch(ignore);
   }
 
   clear(): void {
     this.messages.clear();
     this.people.renewed.clear();
     this.#details.clear();
-    this.#dropped.clear();
-    this.#session.update({ listed: undefined, emptied: undefined, rights: undefined });
+    this.#session.update({ listed: undefined, outdated: undefined, rights: undefined });
   }
 
-  async #readAgain(conversation: string): Promise<void> {
-    const row = this.#list.get(conversation);
-    if (row && !row.last_seq)
-      await Promise.all([
-        this.#request("history", { conversation, back: true, limit: maxCachedMessages, with: ["people"] }),
-        row.kind !== "direct" && this.#store.keeps("pins") && this.#readPins(conversation),
-      ]);
-    const names = this.people.doubtful(this.#dropped.get(conversation) ?? []).slice(0, maxCachedMessages);
-    if (names[0] && this.#store.keeps("people"))
-      await this.#request("people", { names });
+  async #readAgain(conversation: string, seqs: number[]): Promise<void> {
+    const isAll = seqs.includes(0);
+    const [messages, pins] = await Promise.all((["messages", "pins"] as const).map(async table =>
+      (await this.#store.read(table, conversation)).filter(x => isAll || seqs.includes(x.seq)))) as [Said[], Said[]];
+    const history = (fields: object) =>
+      this.#request("history", { conversation, folded: true, with: ["people"], ...fields }) as Promise<HistoryPage>;
+    for (let to = 0, more = isAll; more;) {
+      const page = await history({ back: true, to, limit: maxCachedMessages });
+      to = (page.messages[0]?.seq ?? 0) - 1;
+      more = page.more && messages.some(x => x.seq <= to);
+    }
+    await Promise.all([
+      ...messages.filter(x => !isAll || x.apart)
+        .map(x => history({ from: x.seq, to: x.seq, thread: x.apart && x.thread })),
+      pins[0] && this.#readPins(conversation),
+    ]);
+    // The pages have renewed the profiles of all whom they name. The others may have been erased.
+    this.people.doubtful([...messages, ...pins].flatMap(namesIn)).forEach(name => this.people.forget(name));
   }
 
   #readPins(conversation: string): Promise<unknown> {
-    return allPins(fields => this.#request("history", { conversation, ...fields }) as Promise<HistoryPage>);
+    return allPins(fields =>
+      this.#request("history", { conversation, with: ["people"], ...fields }) as Promise<HistoryPage>);
   }
 
-  /** Leaves out what precedes the user's stay, so the cache stays right when a room stops sharing that. */
-  #takePage({ conversation, from = 0, to, back, since, until, thread, pinned }: Requests["history"],
-    { messages, more, head }: HistoryPage): void {
-    const id = conversationId(this.#user, conversation);
-    const row = this.#list.get(id);
-    if (row?.last_seq || since || until || thread || !(back || pinned))
+  /**
+   * A page renews the messages that are cached, and adds others only where that leaves no gap. It adds nothing from
+   * before the user's stay, so the cache stays right when a room stops sharing that.
+   */
+  #takePage({ conversation, from = 0, to, back, thread, pinned, folded }: Requests["history"],
+    { messages, more, head, first: retained = 0 }: HistoryPage, asOf: number): void {
+    const user = this.#session.identity.user!;
+    const id = conversationId(user, conversation);
+    const row = this.#list.rows.get(id);
+    if (row?.last_seq || !(folded || pinned))
       return;
-    const table = pinned ? "pins" : "messages";
-    const least = Math.max(row?.first_seq ?? 0, pinned ? 0 : head - maxCachedMessages + 1,
-      messages.filter(x => beginsStay(x, this.#user)).at(-1)?.seq ?? 0);
+    const least = Math.max(retained, row?.first_seq ?? 0, messages.filter(x => beginsStay(x, user)).at(-1)?.seq ?? 0);
     const first = (back && more && messages[0]?.seq) || from;
-    const last = pinned && (back || !more) ? to || head : messages.at(-1)?.seq ?? 0; // `head` may be ahead of the page.
-    const kept = messages.filter(x => x.seq >= least && !(pinned && x.type === "tombstone"));
-    this.#list.renewLast(id, messages);
-    this.messages.inTurn(id, (cached, pins) => {
-      if (to && !pinned && !cached.some(x => x.seq === to + 1 && !beginsStay(x, this.#user))) // It would leave a gap.
-        return;
-      const gone = cached.flatMap(x => x.type === "tombstone" ? x.seq : []); // A recall may have overtaken the page.
-      const isErased = (x: Message) => hasContent(x) && gone.includes(x.type === "revision" ? x.target : x.seq);
-      this.messages.remove(table, (pinned ? pins : cached)
-        .filter(x => x.seq < least || (x.seq >= first && x.seq <= last && x.type !== "tombstone")));
-      kept.forEach(x => isErased(x) || this.messages.put(table, x));
+    const last = ((pinned ? back || !more : back && to) ? to || head : messages.at(-1)?.seq) ?? to ?? 0;
+    this.messages.change(id, (records, pins) => {
+      const all = pinned ? pins : records;
+      const before = new Map(records);
+      const after = to && before.get(to + 1);
+      const adds = pinned || (back && !thread && (!to || (after && !beginsStay(after, user))));
+      removeReplaced(all, first, last, pinned ? last : asOf,
+        x => pinned || (thread ? x.apart && x.thread === thread : !x.apart));
+      for (const x of messages) {
+        const known = before.get(x.seq) as Gone | undefined;
+        includesUpTo.set(x, asOf);
+        if (known?.why && !known.expired && x.type !== "tombstone") // A recall has overtaken the page.
+          all.set(x.seq, known);
+        else if (known || (adds && (pinned || !this.#receiver.isComing(x))))
+          all.set(x.seq, x);
+      }
+      all.forEach(x => x.seq < least && all.delete(x.seq));
     });
   }
 
@@ -194,7 +210,7 @@ export class Cache {
       this.messages.after(
         () => getOrAdd(this.#details, id, () => this.#writer.write().then(() => this.#store.read("details", id))),
         held => {
-          const details = !this.#list.get(id)?.last_seq && change(held[0]);
+          const details = !this.#list.rows.get(id)?.last_seq && change(held[0]);
           if (details)
             void this.#writer.write(["details", id, held[0] = details]);
         });

@@ -29,6 +29,11 @@ export interface Options {
   erasable?: boolean;
   /** For a sign-in form: calls `login` even if a token is stored. */
   anew?: boolean;
+  /**
+   * Skips the missed messages of a conversation in which more than this many records wait. They cause no `message`
+   * events, and views read them from history. By default every message is delivered.
+   */
+  maxBacklog?: number;
   socket?: OpenSocket;
   /** For sealed conversations: `() => import("parley-chat/sealed")`. It is called when the module is first needed. */
   sealing?: () => SealingModule | Promise<SealingModule>;
@@ -47,7 +52,7 @@ export interface DeviceEvents {
   state: State;
   /** In order. A new leader may repeat the last ones. `own`: this device wrote it. `previous`: the seq before it. */
   message: [message: Message, own: boolean, previous?: number];
-  /** Another deployment or incarnation answers, so seqs are used again. The value is `resets` of the identity. */
+  /** Another deployment, incarnation or account answers, so seqs are used again. The value is `resets` of the identity. */
   reset: number;
   /** The device has measured by how many microseconds the node's clock is ahead of its own. */
   skew: number;
@@ -55,6 +60,8 @@ export interface DeviceEvents {
   info: ConversationInfo;
   /** Messages of this conversation may have changed while the device was away. */
   revised: string;
+  /** The records up to this seq will not come, because of the option `maxBacklog`. */
+  skipped: [conversation: string, seq: number];
   /** The cache was dropped. True: the device is logged out. */
   dropped: boolean;
   push: Frame;

@@ -8,18 +8,19 @@
 
 import { maxListPageRows, ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
 import type { FallbackStore } from "../store/fallback.js";
+import { bySeq, lastMessages } from "../store/message_cache.js";
 import { newIdentity, type Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore } from "../util/basics.js";
-import type { ParleyError } from "../wire/errors.js";
+import { interrupted, type ParleyError } from "../wire/errors.js";
 import { conversationId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
-import { forNode } from "../wire/older_nodes.js";
 import { isSealed, notEncrypted, plainAddressee } from "../wire/protection.js";
-import type { Fields, Frame, Gone, HistoryPage, ListRow, Message, Profile, Said } from "../wire/types.js";
+import type { Fields, Frame, Gone, HistoryPage, ListPage, ListRow, Message, Profile } from "../wire/types.js";
 import { Cache } from "./cache.js";
 import type { Emit, Options, Upload } from "./contract.js";
 import { ConversationList } from "./conversation_list.js";
+import { readChanges } from "./list_changes.js";
 import { ReadMarks } from "./read_marks.js";
 import { Receiver } from "./receiver.js";
 import { revoke } from "./revoke.js";
@@ -45,8 +46,7 @@ export class Device {
   #list: ConversationList;
   #cache: Cache;
   #marks: ReadMarks;
-  /** The changes of the list are still to be asked for on this connection. */
-  #mustCatchUp = false;
+  #isReadingChanges = false;
   #store: FallbackStore;
   #writer: Writer;
   #emit: Emit;
@@ -59,8 +59,7 @@ export class Device {
     const user = this.#user = options.user;
     this.#writer = writer;
     this.#emit = emit;
-    identity ??= newIdentity();
-    const session = this.session = new Session(url, options, identity, writer, {
+    const session = this.session = new Session(url, options, { ...identity ?? newIdentity(), user }, writer, {
       state: state => this.#onState(state, options),
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
       resume: () => this.#receiver.resume(),
@@ -71,26 +70,32 @@ export class Device {
       },
       skew: skew => {
         emit("skew", skew);
-        this.#list.reload(); // A clock that was set may have erased last messages before their time.
+        this.#reloadList(); // A clock that was set may have erased last messages before their time.
       },
     });
     const sealed = this.#sealed = new SealedConversations(session, store, writer, options, {
       sealed: conversation => emit("sealed", conversation),
       changed: reopen => {
         if (reopen)
-          this.#list.reload();
+          this.#reloadList();
         emit("keys", reopen);
       },
     });
     this.sender = new Sender(session, store, writer, sealed, options, emit, upload, message => this.#onStored(message));
-    this.#receiver =
-      new Receiver(session, writer, sealed, cursors, (message, previous) => this.#deliver(message, previous));
-    const list = this.#list = new ConversationList(session, user, rows, (id, row, before) => {
+    this.#receiver = new Receiver(session, writer, sealed, cursors, {
+      deliver: (message, previous) => this.#deliver(message, previous),
+      skipped: (id, seq) => {
+        this.#cache.messages.removeBefore(id, seq + 1);
+        emit("skipped", [id, seq]);
+      },
+    });
+    const list = this.#list = new ConversationList(session, rows, (id, row, before) => {
       this.#cache.setRow(id, row, before);
       if (row ?? before) // A row that was removed comes once more, as a hidden one, so that open lists drop it.
         emit("info", row ?? { ...before!, hidden: true, last: undefined });
     });
-    this.#cache = new Cache(user, session, store, writer, size, list, (member, fields) => this.request(member, fields));
+    this.#cache =
+      new Cache(session, store, writer, size, list, this.#receiver, (member, fields) => this.request(member, fields));
     this.#marks = new ReadMarks(session, list);
     this.#ticker = setInterval(() => this.#tick(), 1000);
     this.#tick();
@@ -106,8 +111,8 @@ export class Device {
     if (member === "cancel_entry")
       return this.sender.cancel(fields);
     if (member === "mark_read")
-      return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation))
-        .then(() => this.#writer.write());
+      return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation)
+        .then(records => lastMessages(bySeq(records), this.#user))).then(() => this.#writer.write());
     if (member === "await_mark")
       return this.#marks.send(conversation);
     const marking = member === "read" && this.#marks.send(conversation, seq);
@@ -127,7 +132,9 @@ export class Device {
     if (plainFor && !this.#sealed.isPlain(plainFor) && await this.#sealed.check(plainFor))
       throw notEncrypted(member);
     const { online } = this.session;
-    const answer = await this.session.request(member as keyof Answers, forNode(this.session.features, member, fields))
+    const id = conversation && conversationId(this.#user, conversation);
+    const head = this.#list.rows.get(id)?.head;
+    const answer = await this.session.request(member as keyof Answers, fields)
       .catch((error: ParleyError) => {
         if (plainFor && error.code === "sealed_only")
           this.#sealed.add(plainFor);
@@ -140,14 +147,12 @@ export class Device {
       && this.session.features.includes("policy"))
       (answer as Profile).can ??= []; // The node leaves an empty list out.
     const page = answer as Partial<HistoryPage>;
-    if (page.messages && conversation)
-      page.messages = await this.#sealed.openAll(page.messages, conversationId(this.#user, conversation));
-    if (member === "search_all") // A search for files also finds sealed messages.
-      page.messages = await this.#sealed.openAll(page.messages!);
+    if (page.messages && (id || member === "search_all")) // A search for files also finds sealed messages.
+      page.messages = await this.#sealed.openAll(page.messages, id);
     if (member === "conversations")
       await this.#rowsOpened;
     if (online === this.session.online) // The cache may have been dropped while the messages were opened.
-      this.#cache.take(member, fields, answer);
+      this.#cache.take(member, fields, answer, head);
     if (member === "hide")
       this.#onFrame({ member: "hidden", value: fields } as Frame, true);
     return answer;
@@ -167,52 +172,26 @@ export class Device {
     return this.#cache.messages.settled;
   }
 
-  /** Other devices may have read, pinned, muted or hidden while this one was away, and messages may have gone. */
-  async #catchUp(): Promise<void> {
-    const [session, list, cache] = [this.session, this.#list, this.#cache];
-    const keepsPeople = this.#store.keeps("people");
-    if (!session.features.includes("changes") || (list.isEmpty && !keepsPeople))
-      return this.#reloadList();
-    const before = list.all();
-    let listed = before[0] && session.identity.listed;
-    for (let more = true; more;) {
-      const { conversations, people, removed, cursor, too_old, more_changes } = await session.request("conversations",
-        { limit: maxListPageRows, with_cursor: true, changed_since: listed, ...keepsPeople && { with: ["people"] } });
-      if (too_old || !listed || !cursor)
-        this.#missChanges();
-      else if (session.identity.lent)
-        this.#receiver.reachAll(conversations);
-      if (too_old) {
-        before.forEach(row => row === list.get(row.conversation) && list.remove(row.conversation));
-        cache.clear();
-        people?.forEach(profile => cache.people.add(profile));
-        this.#emit("dropped", false);
-      }
-      removed?.forEach(id => list.remove(id));
-      // A page marks rows as revised only if the device had a valid cursor before.
-      for (const { conversation } of too_old || (cursor && !listed) ? before : conversations.filter(x => x.revised)) {
-        cache.empty(conversation);
-        this.#emit("revised", conversation);
-      }
-      cache.messages.after(ignore, () => {
-        session.update({ listed: cursor });
-        cache.refill();
-      });
-      listed = cursor;
-      more = !!more_changes;
-    }
-  }
-
-  /** The node has not named the changes on which the login of a short token has counted. */
-  #missChanges(): void {
-    const { lent, listed } = this.session.identity;
-    if (lent && listed)
-      this.session.update({ behind: true });
+  #readChanges(): void {
+    const { session } = this;
+    const { online } = session;
+    if (this.#isReadingChanges || !this.#list.doubtful.size)
+      return;
+    this.#isReadingChanges = true;
+    void readChanges(session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
+      const page = await this.request("conversations",
+        { ...fields, limit: maxListPageRows, ...this.#store.keeps("people") && { with: ["people"] } });
+      if (online !== session.online) // Its sealed previews may not have been opened.
+        throw interrupted();
+      return page as ListPage;
+    }).then(first => first && session.options.store?.preload?.(this, first), ({ retryable, code }: ParleyError) =>
+      retryable && code !== "storage_full" ? this.#list.doubtful.add("") : this.#reloadList())
+      .then(() => this.#isReadingChanges = false);
   }
 
   #reloadList(): void {
-    this.#missChanges();
-    this.#list.reload();
+    if (this.#list.rows.size)
+      this.session.request("conversations", { limit: maxListPageRows }).catch(ignore);
   }
 
   #expire(): void {
@@ -230,12 +209,8 @@ export class Device {
       this.sender.pump();
       this.#receiver.tick();
       this.#marks.tick();
-      this.#list.tick();
-      this.#cache.refill();
-      if (this.#mustCatchUp)
-        this.#catchUp().catch(({ retryable, code }: ParleyError) =>
-          (this.#mustCatchUp = retryable && code !== "storage_full") || this.#reloadList());
-      this.#mustCatchUp = false;
+      this.#cache.refresh();
+      this.#readChanges();
       if (this.#ticks % ticksPerUpkeep === 0)
         this.#sealed.upkeep();
     }
@@ -247,12 +222,13 @@ export class Device {
     if (state.name !== "online")
       return this.#receiver.disconnected();
     this.#onFrame({ member: "presence_forgotten", value: {} }, true);
-    const { ended } = this.session.identity;
+    const { ended, behind } = this.session.identity;
     if (ended?.[0])
       void revoke(state.url!, this.#user, ended).then(left => this.session.update({ ended: left }));
     void this.#sealed.connected();
     this.#cache.people.renewed.clear();
-    this.#mustCatchUp = true;
+    if (this.#store.keeps("people") || this.#list.rows.size || behind) // A new bot has nothing to bring up to date.
+      this.#list.doubtful.add("");
     this.#tick();
   }
 
@@ -268,6 +244,8 @@ export class Device {
       (value as Partial<HistoryPage>).people?.forEach(profile => this.#cache.people.add(profile));
     if (member === "conversations") {
       value.conversations.forEach(row => this.#onRow(row));
+      if (isPush)
+        value.removed?.forEach(id => this.#list.remove(id));
     } else if (member === "receipt") {
       this.#cache.receipt(value);
     } else if (member === "can" && !value.stale) {
@@ -276,9 +254,11 @@ export class Device {
       else
         this.session.update({ rights: value.can });
     } else if (member === "conversation") {
-      this.#onRow(value, isPush);
+      if (value.sealed)
+        this.#sealed.add(value.conversation);
+      this.#list.announce(value, isPush);
       if (value.next)
-        this.#receiver.reach(value.conversation, value.next - 1);
+        this.#receiver.reach(value.conversation, value.next - 1, value.skipped);
     } else if (member === "change" && value.seq) {
       this.#receiver.reach(value.room, value.seq);
     } else if (member === "hidden") {
@@ -290,22 +270,24 @@ export class Device {
       this.#emit("push", frame);
   }
 
-  /** A sealed last message follows its row. If its key cannot be fetched now, it comes with the next row. */
-  #onRow(row: ListRow, isPush?: boolean): void {
-    const { conversation, last } = row;
-    if (row.sealed)
+  /** A sealed conversation's row waits for its last message. That is missing if its key cannot be fetched now. */
+  #onRow(row: ListRow): void {
+    const { conversation } = row;
+    const preview = this.#list.previewOf(row);
+    const update = (last?: Message) => this.#list.update({ ...row, last });
+    const { online } = this.session;
+    if (row.sealed || isSealed(preview))
       this.#sealed.add(conversation);
-    if (!isSealed(last))
-      return this.#list.update({ ...row, last: last && this.#sealed.mark(last, conversation) }, isPush);
-    this.#list.update({ ...row, last: undefined }, isPush);
-    if (!this.#list.hasOpened(last as Said))
-      this.#rowsOpened = this.#rowsOpened.then(() => this.#sealed.open(last, conversation))
-        .then(message => this.#list.opened(message)).catch(ignore);
+    if (this.#sealed.has(conversation))
+      this.#rowsOpened = this.#rowsOpened.then(() => preview && this.#sealed.open(preview, conversation)).catch(ignore)
+        .then(last => online === this.session.online && update(last));
+    else
+      update(preview && this.#sealed.mark(preview, conversation));
   }
 
-  /** Messages of live rooms have no seq. Nor has a recall that lies outside the user's stay. */
+  /** Messages of live rooms have no seq. Nor has a recall outside the user's stay. A vote's event is pushed. */
   #onStored(message: Message): void {
-    if (message.seq)
+    if (message.seq && !message.aside)
       this.#receiver.add(message);
     else if (message.type === "revision")
       this.#erase(message.conversation, [message.target], "recalled");
@@ -319,7 +301,7 @@ export class Device {
   #deliver(message: Message, previous?: number): void {
     message = this.#sealed.mark(message);
     if (message.seq) { // Messages of live rooms have none.
-      this.#cache.add(message, previous);
+      this.#cache.add(message);
       this.#list.add(message);
     }
     this.#emit("message", [message, this.#isOwn(message), previous]);

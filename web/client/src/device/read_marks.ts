@@ -1,6 +1,6 @@
 // The read marks of the outbox. Only the highest one of a conversation counts, so the identity keeps them.
 
-import { ignore } from "../util/basics.js";
+import { ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
 import type { Message } from "../wire/types.js";
 import type { ConversationList } from "./conversation_list.js";
@@ -18,9 +18,8 @@ export class ReadMarks {
 
   /** `cached` gives the messages by which the list counts those that stay unread. */
   async add(conversation: string, seq: number, cached: () => Promise<Message[]>): Promise<void> {
-    this.#session.update(
-      { marks: { ...this.#session.identity.marks, [conversation]: Math.max(seq, this.#of(conversation) ?? 0) } });
-    const messages = seq < (this.#list.get(conversation)?.head ?? 0) ? await cached() : [];
+    this.#store(conversation, Math.max(seq, this.#of(conversation) ?? 0));
+    const messages = seq < (this.#list.rows.get(conversation)?.head ?? 0) ? await cached() : [];
     if (this.#of(conversation) !== undefined)
       this.#list.markRead(conversation, seq, messages);
   }
@@ -33,19 +32,19 @@ export class ReadMarks {
     if (this.#inFlight.get(conversation)?.[0] !== seq) {
       const answer = this.#session.request("read", { conversation, seq });
       this.#inFlight.set(conversation, [seq, answer]);
-      void answer.catch(rethrowRetryable).then(row => {
-        const { [conversation]: highest, ...marks } = this.#session.identity.marks ?? {};
-        if (highest === seq) {
-          this.#session.update({ marks });
-          this.#list.limitRead(conversation, seq, row?.read ?? 0);
-        }
-      }, ignore).then(() => this.#inFlight.get(conversation)?.[1] === answer && this.#inFlight.delete(conversation));
+      void answer.catch(rethrowRetryable)
+        .then(() => this.#of(conversation) === seq && this.#store(conversation), ignore)
+        .then(() => this.#inFlight.get(conversation)?.[1] === answer && this.#inFlight.delete(conversation));
     }
     return this.#inFlight.get(conversation)![1];
   }
 
   tick(): void {
     Object.keys(this.#session.identity.marks ?? {}).forEach(conversation => void this.send(conversation));
+  }
+
+  #store(conversation: string, seq?: number): void {
+    this.#session.update({ marks: withKey(this.#session.identity.marks, conversation, seq) });
   }
 
   #of(conversation: string): number | undefined {

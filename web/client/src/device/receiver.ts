@@ -15,28 +15,31 @@ import { Incoming } from "./incoming.js";
 import type { SealedConversations } from "./sealed_conversations.js";
 import type { Session } from "./session.js";
 
-type Deliver = (message: Message, previous: number) => void;
+interface Owner {
+  deliver(message: Message, previous: number): void;
+  /** The records up to this seq will not be delivered, because of the option `maxBacklog`. */
+  skipped(conversation: string, seq: number): void;
+}
 
 export class Receiver {
   #session: Session;
   #writer: Writer;
   #sealed: SealedConversations;
-  #deliver: Deliver;
+  #owner: Owner;
   /** The most recently active ones are last. */
   #conversations = new Map<string, Incoming>();
   #reading = new Set<string>();
   #unacknowledged = new Set<string>();
   #handedOver = 0;
-  #catchingUp = false;
   #closed = false;
 
   constructor(session: Session, writer: Writer, sealed: SealedConversations, cursors: Rows["cursors"][],
-    deliver: Deliver) {
+    owner: Owner) {
     this.#session = session;
     this.#writer = writer;
     this.#sealed = sealed;
-    this.#deliver = deliver;
-    for (const [id, held, head, latest = session.expiryTime(), since] of cursors)
+    this.#owner = owner;
+    for (const [id, held, head, latest = session.expiryTime(), since] of cursors.sort((a, b) => a[3]! - b[3]!))
       this.#conversations.set(id, new Incoming(held, head, latest, since));
   }
 
@@ -55,20 +58,31 @@ export class Receiver {
       take(message);
   }
 
-  reach(id: string, head: number): void {
-    this.#of(id).reach(head);
-    this.#handOver(id, []);
+  /** The conversation goes up to `head`. What is missing up to there is read from history, unless it `skips`. */
+  reach(id: string, head: number, skips?: boolean): void {
+    const incoming = this.#of(id);
+    const isSkipped = skips && head > incoming.held;
+    incoming.reach(head);
+    this.#handOver(id, isSkipped ? incoming.fill([], head) : []);
+    if (isSkipped)
+      this.#owner.skipped(id, head);
   }
 
-  reachAll(rows: ListRow[]): void {
-    for (const row of rows)
-      if (row.active >= this.#session.identity.since!)
-        this.reach(row.conversation, row.head);
+  /** Turns what was written while the device was logged out into a hole. That is stored with the cursor. */
+  reachMissed({ conversation, head, active }: ListRow): void {
+    const missed = head - (this.#conversations.get(conversation)?.held || head);
+    if (active >= this.#session.identity.since!)
+      this.reach(conversation, head, missed > (this.#session.options.maxBacklog || head));
+  }
+
+  /** Whether a message of history is still to be delivered. */
+  isComing({ conversation, seq, time }: Message): boolean {
+    return seq > (this.#conversations.get(conversation)?.held ?? 0) && time >= this.#since(conversation);
   }
 
   /** One page of the device's messages behind `held`, and the seq up to which it is complete. */
   async read(conversation: string, held: number, to: number): Promise<[Message[], number]> {
-    const since = held ? 0 : Math.max(this.#session.identity.since ?? 0, this.#of(conversation).since);
+    const since = held ? 0 : this.#since(conversation);
     const { messages = [], more, head = to }: Partial<HistoryPage> = await this.#session.request("history",
       { conversation, from: held + 1, to, since, limit: 256 }).catch(rethrowRetryable) ?? {};
     return [await this.#sealed.openAll(messages, conversation), more ? messages.at(-1)!.seq : Math.min(to, head)];
@@ -99,14 +113,14 @@ export class Receiver {
   /** Starts the reads that are due, or have failed before. */
   tick(): void {
     this.#conversations.forEach((_, id) => this.#checkHole(id));
-    if (this.#session.identity.behind && !this.#catchingUp) {
-      this.#catchingUp = true;
-      void this.#catchUp().catch(ignore).then(() => this.#catchingUp = false);
-    }
   }
 
   #of(id: string): Incoming {
     return getOrAdd(this.#conversations, id, () => new Incoming());
+  }
+
+  #since(id: string): number {
+    return Math.max(this.#session.identity.since ?? 0, this.#conversations.get(id)?.since ?? 0);
   }
 
   #save(id: string): void {
@@ -124,7 +138,7 @@ export class Receiver {
     this.#handedOver += messages.length;
     this.#save(id);
     for (const message of messages) {
-      this.#deliver(message, incoming.previous);
+      this.#owner.deliver(message, incoming.previous);
       incoming.previous = message.seq;
     }
     this.#checkHole(id);
@@ -155,16 +169,5 @@ export class Receiver {
     do
       this.#handOver(id, incoming.fill(...await this.read(id, held = incoming.held, incoming.head)));
     while (incoming.held > held && incoming.due(steadyTime()));
-  }
-
-  /** Turns what was written while the device was logged out into holes. They are stored with the cursors. */
-  async #catchUp(): Promise<void> {
-    let page: string | undefined;
-    do {
-      const answer = await this.#session.request("conversations", { which: "all", limit: 256, page });
-      this.reachAll(answer.conversations);
-      page = answer.next;
-    } while (page);
-    this.#session.update({ behind: false });
   }
 }

@@ -10,7 +10,7 @@ import {
 } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
-import { filesOf, lastingOf, pick, referencesOf, storedOf } from "../wire/messages.js";
+import { filesOf, lastingOf, pick, referencesOf, storedOf, tallyEvent } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import { notEncrypted, plainField } from "../wire/protection.js";
 import type { HistoryPage, Message } from "../wire/types.js";
@@ -25,6 +25,9 @@ export type Author = Pick<Message, "sender" | "sender_id">;
 /** The message that an entry of `send` becomes. Only the node has its ordinal. */
 export const messageOf = ({ fields, conversation, time }: Entry, author: Author): Message =>
   ({ ...fields, ...author, type: "message", conversation, time, seq: 0, ordinal: 0 });
+
+/** Whether the entry refers to a message. After a restore, another message may have that seq. */
+const namesSeq = ({ fields }: Entry) => fields.target || fields.reply_to || fields.thread;
 
 export const hasContent = ({ member, fields }: Pick<Entry, "member" | "fields">): boolean =>
   member === "send" || fields.change === "edit";
@@ -69,8 +72,15 @@ export class Sender {
     this.#onStored = onStored;
   }
 
-  /** Takes new entries from the store. Calls during a read cause one more read. */
-  async load(): Promise<void> {
+  /**
+   * Takes new entries from the store, or just the one that this tab has `saved`. Calls during a read cause one more
+   * read.
+   */
+  async load(saved?: Entry): Promise<void> {
+    if (saved && !this.#loads) {
+      this.#add(saved);
+      return this.pump();
+    }
     if (this.#loads++)
       return;
     do {
@@ -84,7 +94,8 @@ export class Sender {
   async cancel({ key, refused }: { key?: string; refused?: Problem }): Promise<boolean> {
     if (!this.#taken.has(key!))
       await this.#take();
-    const entry = [...this.#queues.values()].flatMap(x => [...x.entries]).find(x => x.key === key && !x.device);
+    const entry = [...this.#queues.values()].flatMap(x => [...x.entries]).find(x =>
+      x.key === key && !x.device && !(x.fields.options && this.#inFlight.has(x)));
     if (entry) {
       this.#uploading.get(entry)?.abort();
       this.#uploading.delete(entry);
@@ -113,33 +124,37 @@ export class Sender {
     }
   }
 
-  /**
-   * The target of a revision may be another message after a restore. A reader that got a sealed body before would take
-   * it for a replay under its new seq.
-   */
+  /** A reader that got a sealed body before a restore would take it for a replay under its new seq. */
   restored(): void {
+    const refused: Problem = { code: "restored", text: "the node was restored" };
     for (const { entries } of this.#queues.values())
       for (const entry of entries)
-        if (entry.member === "revise")
-          this.#finish(Object.assign(entry, { refused: { code: "restored", text: "the node was restored" } }));
-        else if (entry.sealed)
-          this.#save(Object.assign(entry, { sealed: undefined }));
+        if (namesSeq(entry))
+          this.#finish(Object.assign(entry, { refused }));
+        else
+          this.#save(Object.assign(entry, { sealed: undefined, unseenFrom: 1 }));
+    void readOutbox(this.#store, this.#seals) // A retry must not send these either.
+      .then(all => all.forEach(x => x.refused && namesSeq(x) && this.#save({ ...x, refused })));
   }
 
   async #take(): Promise<void> {
     const taken = new Set(this.#taken);
-    for (const entry of inSendingOrder(await readOutbox(this.#store, this.#seals)))
-      if (!entry.refused && !taken.has(entry.key) && !this.#taken.has(entry.key)) {
-        this.#taken.add(entry.key);
-        getOrAdd(this.#queues, entry.conversation, () => new Outgoing()).entries.add({ ...entry });
-        this.#emit("entry", entry);
-      }
+    inSendingOrder(await readOutbox(this.#store, this.#seals)).forEach(x => taken.has(x.key) || this.#add(x));
+  }
+
+  #add(entry: Entry): void {
+    if (entry.refused || this.#taken.has(entry.key))
+      return;
+    this.#taken.add(entry.key);
+    getOrAdd(this.#queues, entry.conversation, () => new Outgoing()).entries.add({ ...entry });
+    this.#emit("entry", entry);
   }
 
   async #attempt(queue: Outgoing, entry: Entry, previous: number): Promise<void> {
     this.#inFlight.add(entry);
     try {
-      await (entry.files === "waiting" ? this.#uploadFiles(entry) : this.#deliver(entry, previous));
+      await (entry.files === "waiting" ? this.#uploadFiles(entry)
+        : entry.fields.options ? this.#vote(entry) : this.#deliver(entry, previous));
     } catch (error) {
       if (!this.#closed && !this.#finished.has(entry))
         this.#fail(queue, entry, error as ParleyError);
@@ -161,6 +176,15 @@ export class Sender {
       })));
     this.#move(entry,
       { files: "uploaded", fields: { ...fields, ...fields.file ? { file: files[0] } : { attachments: files } } });
+  }
+
+  /** A vote needs no counter, because it replaces the user's earlier one. Its event comes as a push. */
+  async #vote(entry: Entry): Promise<void> {
+    const { conversation, fields: { target, options } } = entry;
+    if (await this.#sealed.check(conversation))
+      throw notEncrypted("vote");
+    const tally = await this.#session.request("vote", { conversation, seq: target!, options: options! });
+    this.#finish(entry, tallyEvent(conversation, this.#author.sender, target!, tally));
   }
 
   async #deliver(entry: Entry, previous: number): Promise<void> {
@@ -241,7 +265,7 @@ export class Sender {
       throw interrupted();
     const address = member === "send" ? { to: peer ? `@${peer}` : conversation } : { conversation };
     const { seq, time, repeated, expires, rewritten } = await online!.request<Answers["send"]>(member,
-      forNode(features, member, { ...fields, ...address, counter, previous }));
+      forNode(features, member, { ...fields, ...address, counter, previous, unseen_from: entry.unseenFrom }));
     // An attempt from before the sealing may be the stored one, and a repeated answer lacks `expires`.
     const isInDoubt = repeated && (entry.sealed || features.includes("rich"));
     // Only the node has a rewritten text, the link to a file, the count of a reaction, and the message of a recalled

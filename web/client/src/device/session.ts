@@ -8,6 +8,7 @@ import { Connection, type OnFrame, type Socket } from "../wire/connection.js";
 import { interrupted, ParleyError, toProblem, type Problem } from "../wire/errors.js";
 import type { Answers } from "../wire/json.js";
 import { atTime, recordsIn } from "../wire/messages.js";
+import { forNode } from "../wire/older_nodes.js";
 import { Reachability } from "../wire/reachability.js";
 import type { Frame, Requests } from "../wire/types.js";
 import type { Credentials, Options } from "./contract.js";
@@ -17,7 +18,7 @@ interface Owner {
   state(state: State): void;
   frame: OnFrame;
   resume(): object[];
-  /** Another deployment or incarnation answers at this address, so what is stored of conversations is void. */
+  /** Another deployment, incarnation or account answers at this address, so what is stored of conversations is void. */
   reset(): void;
   /** The node has ended the device's token. */
   loggedOut(): void;
@@ -41,7 +42,6 @@ export class Session {
   features: string[] = [];
   #connection: Connection | undefined;
   #url: string;
-  #options: Options;
   #writer: Writer;
   #owner: Owner;
   #nodes: string[] = [];
@@ -52,17 +52,16 @@ export class Session {
   #skipBackoff = false;
   #credentials: Credentials | undefined; // Kept until a node has accepted or refused them.
   #problem: Problem | undefined;
-  /** The `incarnation` in the login of this connection. */
-  #namedIncarnation: string | undefined;
+  /** A short token that `login` had just given was refused. A logout may have ended it on its way. */
+  #hadWrongToken = false;
   /** The login of a lost connection, or of the page before, may arrive late and replace this one. */
   #expectsLateLogin = true;
   #closed = false;
   #nodeClock = 0;
   #wallClock = Date.now() - steadyTime();
 
-  constructor(url: string, options: Options, public identity: Identity, writer: Writer, owner: Owner) {
+  constructor(url: string, readonly options: Options, public identity: Identity, writer: Writer, owner: Owner) {
     this.#url = url;
-    this.#options = options;
     this.#writer = writer;
     this.#owner = owner;
   }
@@ -81,8 +80,12 @@ export class Session {
     void this.#writer.write(["identity", "me", this.identity = { ...this.identity, ...changes }]);
   }
 
-  request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]> {
-    return this.online?.request(member, fields) ?? Promise.reject(interrupted());
+  /** Each page of the list has previews, because the device takes its rows. */
+  async request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]> {
+    if (!this.online)
+      throw interrupted();
+    return this.online.request(member,
+      forNode(this.features, member, member === "conversations" ? { ...fields, previews: true } : fields));
   }
 
   connect(): void {
@@ -130,10 +133,10 @@ export class Session {
   }
 
   async #open(): Promise<void> {
-    const { user, login, label, kind = "web", temporary,
-      socket = (url, protocol) => new WebSocket(url, protocol) as Socket } = this.#options;
-    const { token, word } = this.identity;
-    if ((this.#options.anew || !token) && !(this.#credentials ??= await login?.(temporary ? {} : { device: word })))
+    const { user, login, label, kind = "web", temporary, maxBacklog,
+      socket = (url, protocol) => new WebSocket(url, protocol) as Socket } = this.options;
+    const { token, word, incarnation, exact = true } = this.identity;
+    if ((this.options.anew || !token) && !(this.#credentials ??= await login?.(temporary ? {} : { device: word })))
       throw new ParleyError("login_first", "log in first");
     if (this.#credentials && !hasProof(this.#credentials)) { // Such as the JSON of a backend's 502.
       this.#credentials = undefined;
@@ -159,12 +162,13 @@ export class Session {
         this.#lost(cause);
       });
     const given = this.#credentials ?? { token };
-    this.#namedIncarnation = "token" in given ? this.identity.incarnation : undefined;
-    const proof = "token" in given
-      ? { token: given.token, resume: this.#owner.resume(), incarnation: this.#namedIncarnation }
-      : { ...given, ...temporary ? { temporary } : { device: word } };
+    const hasToken = "token" in given;
+    const proof = hasToken ? { token: given.token } : { ...given, ...temporary ? { temporary } : { device: word } };
+    const extras = exact && {
+      row_updates: true, max_backlog: maxBacklog, ...hasToken && { resume: this.#owner.resume(), incarnation },
+    };
     connection.request("hello", { agent: "parley-chat", user } satisfies Requests["hello"]).catch(ignore);
-    connection.request("login", { name: user, label, kind, ...proof }).catch(ignore);
+    connection.request("login", { name: user, label, kind, ...proof, ...extras }).catch(ignore);
   }
 
   /** The node may be late. The records are changed in place, because the promise of an answer has them already. */
@@ -185,7 +189,7 @@ export class Session {
   }
 
   #receive({ member, value }: Frame, url: string): void {
-    const { devices, since, token, behind, resets } = this.identity;
+    const { devices, since, token, accountCreated, deviceCreated } = this.identity;
     if (member === "welcome") {
       this.#learn(value.nodes);
       this.features = value.features ?? [];
@@ -195,19 +199,22 @@ export class Session {
       this.#measureSkew();
       const given = (this.#credentials as { token?: string } | undefined)?.token;
       const lent = this.#credentials ? !!given : this.identity.lent;
+      const { account_created = accountCreated, device_created } = value;
+      if (accountCreated && account_created !== accountCreated) // Its tenant was deleted.
+        this.#reset();
+      // A device that the node has created anew starts at the end of each conversation, even if it gets its old id.
+      const isNew = device_created ? device_created !== deviceCreated : value.token || lent;
       this.update({
-        token: value.token ?? given ?? token,
-        lent,
+        token: value.token ?? given ?? token, lent, accountCreated: account_created, deviceCreated: device_created,
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
-        since: since || value.time,
-        // A device that was logged out starts at the end of each conversation, even if it gets its old id.
-        // With a short token any login may be such a one. The changes of the list then name what was missed.
-        behind: behind || !!(since && (value.token || (lent && !this.identity.listed))),
+        since: since || value.time, ...since && isNew ? { behind: true } : {},
       });
       this.#failures = 0;
-      this.#credentials = this.#options.anew = undefined;
+      this.#hadWrongToken = false;
+      this.#credentials = this.options.anew = undefined;
       this.online = this.#connection;
-      this.#owner.state({ name: "online", text: "online", url, resets, ...this.#options.sealing && { seals: true } });
+      const { resets } = this.identity;
+      this.#owner.state({ name: "online", text: "online", url, resets, ...this.options.sealing && { seals: true } });
     } else if (member === "closing" || (member === "error" && !this.online)) {
       if (member === "closing" && value.elsewhere[0]) {
         this.#learn(value.elsewhere);
@@ -220,16 +227,23 @@ export class Session {
 
   #meet({ deployment, incarnation }: Pick<Identity, "deployment" | "incarnation">): void {
     const known = this.identity;
-    this.update({ deployment, incarnation });
+    const exact = this.features.includes("exact_list");
+    // Rows and messages that were stored without that feature lack what it states, so the list begins anew.
+    this.update({ deployment, incarnation, exact, listed: exact === known.exact ? known.listed : undefined });
     if (known.deployment
-      && (known.deployment !== deployment || (known.incarnation ?? original) !== (incarnation ?? original))) {
-      this.update({ resets: (known.resets ?? 0) + 1, behind: !!known.since });
-      this.#owner.reset();
-    }
-    if (this.#namedIncarnation && !incarnation) { // An older node refuses the field, so the next login lacks it.
+      && (known.deployment !== deployment || (known.incarnation ?? original) !== (incarnation ?? original)))
+      this.#reset();
+    // An older node refuses the fields that it lacks, and a newer one has to get them. The next login is right.
+    if (exact !== (known.exact ?? true)) {
       this.#skipBackoff = true;
       this.#connection!.close();
     }
+  }
+
+  #reset(): void {
+    const { resets = 0, since } = this.identity;
+    this.update({ resets: resets + 1, behind: !!since, accountCreated: undefined });
+    this.#owner.reset();
   }
 
   #learn(nodes: string[]): void {
@@ -245,12 +259,14 @@ export class Session {
       problem.retryable = this.#expectsLateLogin;
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
-      if (code !== "token_expired" || !this.identity.lent)
+      if (!(code === "token_expired" ? this.identity.lent : problem.still_logged_in))
         this.#owner.loggedOut();
-      problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.#options.login;
-    } else if (this.online ? !["displaced", "locked"].includes(code)
-      : code === "token_expired" && "token" in this.#credentials!)
-      problem.retryable = true;
+      problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.options.login;
+    } else if (this.online)
+      problem.retryable ||= !["displaced", "locked"].includes(code);
+    else if (this.#credentials && "token" in this.#credentials)
+      problem.retryable ||= code === "token_expired" || problem.still_logged_in
+        || (code === "wrong_credentials" && (this.#hadWrongToken = !this.#hadWrongToken));
     // A JSON Web Token or a short token may expire while the node is away.
     if (this.#credentials && !("password" in this.#credentials))
       this.#credentials = undefined;

@@ -12,7 +12,7 @@ export class Sha256 {
   #state = new Uint32Array(primes.slice(0, 8).map(x => fraction(Math.sqrt(x))));
   #length = 0;
 
-  /** Takes whole blocks of 64 bytes. */
+  /** Takes whole blocks of 64 bytes. It allocates nothing for a round, because Hermes has no JIT compiler. */
   add(blocks: ArrayBufferLike): void {
     const view = new DataView(blocks);
     const w: number[] = [];
@@ -24,7 +24,14 @@ export class Sha256 {
           + (turn(w[i - 2]!, 17) ^ turn(w[i - 2]!, 19) ^ w[i - 2]! >>> 10) | 0;
         const one = (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + (e & f ^ ~e & g) + h + constants[i]! + w[i]! | 0;
         const two = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + (a & b ^ a & c ^ b & c) | 0;
-        [a, b, c, d, e, f, g, h] = [one + two | 0, a, b, c, d + one | 0, e, f, g];
+        h = g;
+        g = f;
+        f = e;
+        e = d + one | 0;
+        d = c;
+        c = b;
+        b = a;
+        a = one + two | 0;
       }
       [a, b, c, d, e, f, g, h].forEach((word, i) => this.#state[i]! += word);
       this.#length += 64;

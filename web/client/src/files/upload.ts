@@ -1,8 +1,9 @@
 // Uploads a file over HTTP, in parts. After a broken connection it resumes from what the node holds.
 
-import { maxUnanswered, maxUnauthorized, partBytes } from "../limits.js";
+import { hashSliceBytes, longestHashing, maxUnanswered, maxUnauthorized, partBytes } from "../limits.js";
 import { throwIfAborted } from "../util/abort.js";
-import { backoff, delay } from "../util/basics.js";
+import { backoff, delay, steadyTime } from "../util/basics.js";
+import { isHidden } from "../util/page.js";
 import { ParleyError, type Problem } from "../wire/errors.js";
 import { pick } from "../wire/messages.js";
 import type { FileRef, Picture, Recording } from "../wire/types.js";
@@ -50,13 +51,24 @@ export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptio
 async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions): Promise<FileRef> {
   const { name = "file", type, size } = file;
   const hash = new Sha256();
-  let at = 0;
-  for (; at + partBytes < size; at += partBytes) {
-    throwIfAborted(options.signal);
-    options.onPrepare?.(at / size);
-    hash.add(await file.slice(at, at + partBytes).arrayBuffer());
+  let sha256 = "";
+  for (let at = 0, part = new ArrayBuffer(0), pausedAt = steadyTime(); !sha256; at += hashSliceBytes) {
+    const from = at % partBytes;
+    if (!from) {
+      throwIfAborted(options.signal);
+      options.onPrepare?.(at / (size || 1));
+      part = await file.slice(at, at + partBytes).arrayBuffer();
+    }
+    const slice = part.slice(from, from + hashSliceBytes);
+    if (at + hashSliceBytes < size)
+      hash.add(slice);
+    else
+      sha256 = hash.end(new Uint8Array(slice));
+    if (steadyTime() - pausedAt > longestHashing && !isHidden()) { // The timers of a hidden page are late.
+      await delay(0);
+      pausedAt = steadyTime();
+    }
   }
-  const sha256 = hash.end(new Uint8Array(await file.slice(at, at + partBytes).arrayBuffer()));
   // An empty part only asks how much the node holds.
   for (let from = 0, length = 0, failures = 0, unauthorized = 0, unanswered = 0; ;) {
     const body = await file.slice(from, from + length).arrayBuffer();

@@ -4,6 +4,7 @@ import { memory, ParleyError, type Change, type Store, type Table } from "../ind
 import { minJournalLength } from "../limits.js";
 import { cacheTables, optionalTables } from "../store/store.js";
 import { ignore } from "../util/basics.js";
+import { preload } from "./preload.js";
 
 /** Holds a list of records. Each call changes it completely or not at all, also in a crash. */
 export interface Medium {
@@ -33,6 +34,8 @@ export const storeFailed = (name: string, action: string, cause: unknown): Parle
 
 export class Journal implements JournalStore {
   readonly optionalTables: Table[];
+  /** @internal */
+  readonly preload: Store["preload"];
   /** These stay in memory. No other program shares the terms. */
   readonly #unsaved: Table[];
   readonly #medium: Medium;
@@ -50,6 +53,7 @@ export class Journal implements JournalStore {
     this.#medium = medium;
     this.#unsaved = ["terms", ...keepsCache ? [] : cacheTables, ...medium.parts ? [] : ["parts"] as const];
     this.optionalTables = optionalTables.filter(table => !this.#unsaved.includes(table));
+    this.preload = keepsCache ? preload : undefined;
   }
 
   /** The changes that fill an empty store with the saved rows. */

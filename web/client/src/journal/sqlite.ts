@@ -5,6 +5,7 @@ import { clearing, optionalTables } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { journalIn, type AsyncStorage } from "./async_storage.js";
 import { storeFailed, type Journal, type JournalStore } from "./journal.js";
+import { preload } from "./preload.js";
 
 type Value = string | Uint8Array | null;
 
@@ -44,6 +45,7 @@ const inUse = new Set<string>();
 
 class SqliteStore implements JournalStore {
   readonly optionalTables = optionalTables;
+  readonly preload = preload;
   readonly #database: SqliteDatabase;
   /** No other program shares them. */
   readonly #terms = memory();

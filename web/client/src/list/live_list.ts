@@ -5,6 +5,7 @@ import { listPageRows, listRetryAfter, maxListPageRows, totalsPause } from "../l
 import { ignore, type Timer } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { passes } from "../wire/list_filter.js";
+import { namesIn } from "../wire/messages.js";
 
 /** `limit` is the number of rows on a page; by default 40. */
 export type LiveListOptions = Omit<ListOptions, "page" | "which"> & { which?: "shown" | "hidden" };
@@ -55,6 +56,8 @@ export class LiveList {
   /** The answer with the totals has a row, which must not cause the next count. */
   #lastChange = "";
   #loaded = false;
+  /** The rows are the node's, and no event was missed since. A reconnect then brings their changes as events. */
+  #isCurrent = false;
   #error: ParleyError | undefined;
   #state: ListState | undefined;
   #subscribers = 0;
@@ -105,8 +108,16 @@ export class LiveList {
         this.#changed(false);
       }),
       this.#chat.on("state", ({ code }) => code === "logged_out" && this.#forget()),
-      this.#chat.on("forgot", () => this.#changed()),
-      this.#chat.on("state", ({ name }) => name === "online" && (this.#loaded || this.#error) && this.#reload()),
+      this.#chat.on("forgot", () => {
+        this.#isCurrent = false;
+        this.#changed();
+      }),
+      this.#chat.on("outdated", isUrgent => {
+        this.#isCurrent = false;
+        if (isUrgent)
+          this.#reload();
+      }),
+      this.#chat.on("state", ({ name }) => name === "online" && (this.#loaded || this.#error) && this.#reconnected()),
     ];
     this.#state = undefined;
     this.#reload();
@@ -143,6 +154,18 @@ export class LiveList {
     this.#changed();
   }
 
+  /** The list's changes omit profiles and data. A confined user gets some profiles only with pages. */
+  #reconnected(): void {
+    const { with: extras = [] } = this.#options;
+    const rows = extras.includes("people") ? this.get().conversations : [];
+    const names = [...new Set(rows.flatMap(({ peer, last }) => [peer ?? [], last ? namesIn(last) : []].flat()))];
+    if (!this.#isCurrent || this.#error || extras.includes("data") || names.length > maxListPageRows)
+      this.#reload();
+    else if (names[0])
+      this.#chat.people(names)
+        .then(found => found.length < names.length ? this.#reload() : this.#changed(false), ignore);
+  }
+
   #reload(): void {
     clearTimeout(this.#retry);
     const limit = Math.max(this.#options.limit ?? listPageRows, this.#loaded ? this.get().conversations.length : 0);
@@ -168,6 +191,8 @@ export class LiveList {
     // A message may have moved the last row up meanwhile.
     const after = rows.flatMap(row => row.info ?? []).sort(byPlace).at(-1) ?? this.#next?.after;
     this.#next = rows.next && after ? { page: rows.next, after } : undefined;
+    if (!page)
+      this.#isCurrent = this.#chat.state.name === "online";
     this.#loaded = true;
     this.#error = undefined;
     this.#changed();

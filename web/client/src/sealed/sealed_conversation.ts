@@ -3,7 +3,7 @@
 import { toBase64 } from "../capnp/base64.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
 import { filesOf, pick } from "../wire/messages.js";
-import { envelopeOf, unreadable } from "../wire/protection.js";
+import { envelopeOf, unreadable, unreadableLines } from "../wire/protection.js";
 import type { Content, Revision, Said, SealedBody, Unreadable } from "../wire/types.js";
 import { bytesOf, unlessRefused } from "./bad_input.js";
 import { fromFrame, toFrame } from "./content.js";
@@ -17,6 +17,14 @@ import { Turns } from "./turns.js";
 
 /** The name that a node gives as the sender when the account is gone. */
 const deletedUser = "(deleted)";
+
+const lines: Record<Unreadable["why"], string> = {
+  ...unreadableLines,
+  not_set_up: "This message is encrypted. Enter your recovery key to read it on this device.",
+  no_key: "This message was not encrypted for this device. Your recovery key may open it.",
+  outside: "This device has lost the keys of the conversation. Repair it to read new messages.",
+  duplicate: "This message repeats another one.",
+};
 
 /** In history an edited message has the body of its last edit. */
 export const seqOfBody = (x: Said | Revision): number => (x as Said).edited ?? x.seq;
@@ -60,12 +68,12 @@ export class SealedConversation {
   async read<T extends Said | Revision>(record: T, shown = true): Promise<T> {
     const opened = await this.open(record);
     if (typeof opened === "string")
-      return unreadable(record, opened);
+      return unreadable(record, opened, lines);
     const content = await unlessRefused(() => contentOf(opened.content, record));
     if (!content)
       return unreadable(record, "invalid");
     if (shown && this.#repeats.isRepeat(hex(opened.check), seqOfBody(record)))
-      return unreadable(record, "duplicate");
+      return unreadable(record, "duplicate", lines);
     const trusted = await this.#context.people.accepts(record, toBase64(opened.author.identity));
     return { ...envelopeOf(record), ...content, protection: trusted ? "sealed" : "untrusted" };
   }

@@ -1,4 +1,6 @@
-import type { Chat, Conversation, Member, MembersPage, Message, ParleyError, Role, RoomInfo, View } from "../index.js";
+import type {
+  Chat, Conversation, Happened, Member, MembersPage, Message, ParleyError, Role, RoomInfo, View,
+} from "../index.js";
 import { isMuted } from "../list.js";
 import { every, ifRetryable, inBackground, onNewHead, throttle } from "./background.js";
 import { onChange } from "./changes.js";
@@ -40,6 +42,8 @@ export class Room extends Observable {
   threadsApart = false;
   /** Rises with each load. */
   version = 0;
+  /** It has seen the event that ended the room. */
+  isDissolved = false;
   /** The failure of the last load. */
   error: Error | undefined;
   #wantsAll = false;
@@ -185,13 +189,14 @@ export class Room extends Observable {
         this.changed();
         this.#loadPinsSoon();
       }),
+      conversation.on("event", event => this.#onEvent(event)), // A view that is not at the end lacks new events.
       conversation.on("members", this.#loadSoon),
       conversation.on("can", this.changed),
       chat.on("can", this.changed),
       chat.on("state", this.#loadSoon),
       chat.on("forgot", () => {
         this.#lastEvent = 0;
-        Object.assign(this, { pins: [], members: [], announcement: "" }).changed();
+        Object.assign(this, { pins: [], members: [], announcement: "", isDissolved: false }).changed();
       }),
       chat.on("logged", entry => entry.conversation === conversation.id && this.#loadSoon()),
       chat.on("refused", entry => entry.refused?.code === "muted" && this.#loadSoon()),
@@ -239,20 +244,28 @@ export class Room extends Observable {
       this.#loadSoon();
     if (conversation.peer && !this.may("write"))
       void conversation.loadMembers();
-    if (this.pins.length > 0 && conversation.last?.type !== "message")
+    if (this.pins.length > 0 && conversation.last?.seq !== conversation.info?.head)
       this.#loadPinsSoon();
   }
 
+  #onEvent({ seq, event_kind }: Happened): void {
+    this.isDissolved ||= event_kind === "dissolved";
+    if (seq > this.#lastEvent) {
+      this.#lastEvent = seq;
+      this.#loadSoon();
+    }
+  }
+
   #lookAt(view: View): void {
-    const { last, threadsApart } = this.conversation;
+    const { info, threadsApart } = this.conversation;
     const messages = view.get();
-    for (const item of [...messages, last]) // A view that is not at the end lacks new events.
-      if (item?.type === "event" && item.seq > this.#lastEvent) {
-        this.#lastEvent = item.seq;
-        this.#loadSoon();
-      } else if (item?.type === "tombstone" && !("revising" in item) && this.pins.some(pin => pin.seq === item.seq)) {
+    for (const item of messages)
+      if (item.type === "event")
+        this.#onEvent(item);
+      else if (item.type === "tombstone" && !("revising" in item) && this.pins.some(pin => pin.seq === item.seq))
         this.#loadPinsSoon();
-      }
+    if (this.pins[0] && this.pins[0].seq < (info?.kept_from ?? 0))
+      this.#loadPinsSoon();
     if (threadsApart !== this.threadsApart)
       Object.assign(this, { threadsApart }).changed();
     if (!this.view && messages.length > ownViewMessages)

@@ -4,7 +4,7 @@
 
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import type { ParleyError } from "../wire/errors.js";
+import { ParleyError } from "../wire/errors.js";
 import { memory } from "./memory.js";
 import {
   cacheTables, clearing, optionalTables, sealingTables, StoreDeleted, userTables, type Change, type Entry, type Rows,
@@ -21,9 +21,12 @@ export class FallbackStore
   /** For each running read, the changes since it began. Its rows must not undo them in the copy. */
   #reads = new Set<Change[]>();
 
-  constructor(open: () => Store) {
+  constructor(open: () => Store, user?: string) {
     super();
-    this.#real = Promise.resolve().then(open).then(store => {
+    this.#real = Promise.resolve().then(open).then(async store => {
+      const [{ user: owner = user } = {}] = await store.read("identity");
+      if (owner !== user)
+        throw new ParleyError("store_failed", `the store belongs to the user ${owner}`);
       this.#lacking = optionalTables.filter(table => !store.optionalTables?.includes(table));
       return store;
     });

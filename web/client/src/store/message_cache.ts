@@ -1,9 +1,12 @@
-// The last messages and the pins of each conversation. The identity has the time at which the first of each
-// conversation disappears, so that a device which starts need not read the whole cache.
+// The last messages and the pins of each conversation. Records are written as they arrive, and folded into their
+// messages from time to time. The identity has the time at which the first message of each conversation disappears,
+// so that a device which starts need not read the whole cache.
 
-import { bytesAfterPruning, maxCachedBytes, maxCachedMessages } from "../limits.js";
+import { bytesAfterPruning, maxCachedBytes, maxCachedMessages, recordsPerCompaction } from "../limits.js";
+import { withKey } from "../util/basics.js";
+import { eraseExpired, fold, type Records } from "../wire/fold.js";
 import { expiryOf, revised, tombstone } from "../wire/messages.js";
-import type { Gone, Message } from "../wire/types.js";
+import type { Gone, Happened, Message } from "../wire/types.js";
 import { cacheTables, clearing, type Identity, type Store } from "./store.js";
 import type { Writer } from "./writer.js";
 
@@ -18,6 +21,14 @@ type Table = "messages" | "pins";
 /** Browsers store a character in up to two bytes. */
 const sizeOf = (message: Message) => 2 * JSON.stringify(message).length;
 
+export const bySeq = (messages: Message[]): Records => new Map(messages.map(x => [x.seq, x]));
+
+/** The messages that the cache keeps of these records. Thread-only replies have a bound of their own. */
+export function lastMessages(records: Records, user: string): Message[] {
+  const all = fold(records, user).filter(x => !(x as Gone).expired || (x as Gone).replies);
+  return [false, true].flatMap(apart => all.filter(x => !x.apart !== apart).slice(-maxCachedMessages));
+}
+
 export class MessageCache {
   /** Resolves when the writer has all changes so far. */
   settled: Promise<unknown> = Promise.resolve();
@@ -27,8 +38,8 @@ export class MessageCache {
   #bytes: number;
   #pruning = false;
   #clearings = 0;
-  /** By conversation that is being swept: the next time among the messages that were cached meanwhile. */
-  #sweeping = new Map<string, number>();
+  /** By conversation that is being swept: the records that were cached meanwhile. */
+  #sweeping = new Map<string, Message[]>();
 
   constructor(store: Store, writer: Writer, keeper: Keeper, bytes = 0) {
     this.#store = store;
@@ -38,77 +49,54 @@ export class MessageCache {
   }
 
   /** Takes the next record of its conversation. It is written with the cursor. */
-  add(message: Message, followsGap: boolean): void {
-    const { conversation, seq } = message;
-    this.put("messages", message);
-    void this.#writer.write(["messages", conversation + (seq - maxCachedMessages)]);
-    if (followsGap)
-      this.inTurn(conversation, all => this.remove("messages", all.filter(x => x.seq <= seq - maxCachedMessages)));
-    if (message.type === "revision" && message.change === "recall")
-      this.erase(conversation, [message.target], "recalled");
-    if (message.type === "revision" && message.change === "edit")
-      this.inTurn(conversation + message.target, (_, pins) => pins.forEach(x => this.put("pins", revised(x, message))));
-    if (message.type === "event" && message.event_kind === "unpinned")
-      this.inTurn(conversation, (_, pins) => this.remove("pins", pins.filter(x => x.seq === message.target)));
-  }
-
-  put(table: Table, message: Message): void {
-    const { conversation, seq } = message;
-    const time = expiryOf(message);
-    void this.#writer.write([table, conversation + seq, message], ["size", "me", this.#bytes += sizeOf(message)]);
-    if (time < (this.#sweeping.get(conversation) ?? 0))
-      this.#sweeping.set(conversation, time);
-    if (time < (this.#keeper.identity.expiring?.[conversation] ?? Infinity))
-      this.#sweepAt(conversation, time);
-    if (this.#bytes > maxCachedBytes && !this.#pruning)
-      this.#prune();
-  }
-
-  remove(table: Table, messages: Message[]): void {
-    messages.forEach(x => void this.#writer.write([table, x.conversation + x.seq]));
+  add(x: Message): void {
+    const isUnpinned = (x as Happened).event_kind === "unpinned";
+    const changesText = x.type === "revision" && !x.reaction;
+    this.#put("messages", x);
+    if (isUnpinned || changesText || x.seq % recordsPerCompaction === 0)
+      this.change(x.conversation, (_, pins) => isUnpinned ? pins.delete((x as Happened).target!)
+        : pins.forEach(pin => changesText && pins.set(pin.seq, revised(pin, x))));
   }
 
   /** Removes the content of these messages and of their edits. */
   erase(conversation: string, seqs: number[], why: Gone["why"]): void {
-    this.inTurn(conversation, (messages, pins) => {
-      this.remove("pins", pins.filter(x => seqs.includes(x.seq)));
-      for (const x of messages)
-        if (seqs.includes(x.seq) || (x.type === "revision" && seqs.includes(x.target)))
-          void this.#writer.write(
-            ["messages", conversation + x.seq, x.type === "revision" ? undefined : tombstone(x, why)]);
-    });
+    this.change(conversation, (...tables) =>
+      tables.forEach(all => all.forEach(x => seqs.includes(x.seq) && all.set(x.seq, tombstone(x, why)))));
+  }
+
+  removeBefore(conversation: string, seq: number): void {
+    this.change(conversation, (...tables) => tables.forEach(all => all.forEach(x => x.seq < seq && all.delete(x.seq))));
   }
 
   /** Deletes the messages whose time has come. */
   expire(now: number): void {
     for (const [conversation, time] of Object.entries(this.#keeper.identity.expiring ?? {}))
       if (time <= now && !this.#sweeping.has(conversation)) {
-        this.#sweeping.set(conversation, Infinity);
-        this.inTurn(conversation, (messages, pins) => {
-          this.#removeIf(messages, pins, x => expiryOf(x) <= now);
-          this.#sweepAt(conversation,
-            Math.min(this.#sweeping.get(conversation)!, ...[...messages, ...pins].map(expiryOf).filter(x => x > now)));
+        const added: Message[] = [];
+        this.#sweeping.set(conversation, added);
+        this.change(conversation, (...tables) => {
           this.#sweeping.delete(conversation);
+          this.#sweepAt(conversation);
+          tables.forEach(all => eraseExpired(all, now));
+          [...tables, added].forEach(all => all.forEach((x: Message) => this.#sweepFor(x)));
         });
       }
   }
 
-  removeBefore(conversation: string, seq: number): void {
-    this.inTurn(conversation, (messages, pins) => this.#removeIf(messages, pins, x => x.seq < seq));
+  /** Lets `edit` change a conversation's records and pins, after all earlier changes. Then it folds and trims them. */
+  change(conversation: string, edit: (records: Records, pins: Records) => void): void {
+    this.#read(conversation, (messages, pins) => {
+      const [records, pinned] = [bySeq(messages), bySeq(pins)];
+      edit(records, pinned);
+      this.#replace("messages", messages, lastMessages(records, this.#keeper.identity.user!));
+      this.#replace("pins", pins, [...pinned.values()].filter(x => x.type !== "tombstone"));
+    });
   }
 
-  /** Gives `change` the rows whose keys begin with `prefix`, after all earlier changes. `clear` cancels it. */
-  inTurn(prefix: string, change: (messages: Message[], pins: Message[]) => void): void {
-    this.after(async () => {
-      await this.#writer.write();
-      return Promise.all([this.#store.read("messages", prefix), this.#store.read("pins", prefix)]);
-    }, rows => change(...rows));
-  }
-
-  /** The same for any other read. */
-  after<T>(read: () => T | Promise<T>, change: (rows: T) => void): void {
+  /** Gives `use` the result of `read`, after all earlier changes. `clear` cancels it. */
+  after<T>(read: () => T | Promise<T>, use: (rows: T) => void): void {
     const clearings = this.#clearings;
-    this.settled = this.settled.then(read).then(rows => clearings === this.#clearings && change(rows));
+    this.settled = this.settled.then(read).then(rows => clearings === this.#clearings && use(rows));
   }
 
   /** Empties all tables of the cache. */
@@ -121,26 +109,45 @@ export class MessageCache {
     void this.#writer.write(...clearing(cacheTables));
   }
 
-  #removeIf(messages: Message[], pins: Message[], test: (x: Message) => boolean): void {
-    this.remove("messages", messages.filter(test));
-    this.remove("pins", pins.filter(test));
+  #read(prefix: string, use: (messages: Message[], pins: Message[]) => void): void {
+    this.after(async () => {
+      await this.#writer.write();
+      return Promise.all([this.#store.read("messages", prefix), this.#store.read("pins", prefix)]);
+    }, rows => use(...rows));
   }
 
-  #sweepAt(conversation: string, time: number): void {
-    const expiring = { ...this.#keeper.identity.expiring, [conversation]: time };
-    if (time === Infinity)
-      delete expiring[conversation];
-    this.#keeper.update({ expiring });
+  #replace(table: Table, before: Message[], after: Message[]): void {
+    const [old, kept] = [new Set(before), new Set(after)];
+    before.forEach(x => kept.has(x) || this.#writer.write([table, x.conversation + x.seq]));
+    after.forEach(x => old.has(x) || this.#put(table, x));
+  }
+
+  #put(table: Table, x: Message): void {
+    void this.#writer.write([table, x.conversation + x.seq, x], ["size", "me", this.#bytes += sizeOf(x)]);
+    this.#sweeping.get(x.conversation)?.push(x);
+    this.#sweepFor(x);
+    if (this.#bytes > maxCachedBytes && !this.#pruning)
+      this.#prune();
+  }
+
+  #sweepFor(x: Message): void {
+    if (expiryOf(x) < (this.#keeper.identity.expiring?.[x.conversation] ?? Infinity))
+      this.#sweepAt(x.conversation, expiryOf(x));
+  }
+
+  #sweepAt(conversation: string, time?: number): void {
+    this.#keeper.update({ expiring: withKey(this.#keeper.identity.expiring, conversation, time) });
   }
 
   /** The oldest messages go first, and pins last. */
   #prune(): void {
     const before = this.#bytes;
     this.#pruning = true;
-    this.inTurn("", (messages, pins) => {
+    this.#read("", (messages, pins) => {
       let total = 0;
       for (const [table, rows] of [["pins", pins], ["messages", messages]] as const)
-        this.remove(table, rows.sort((a, b) => b.time - a.time).filter(x => (total += sizeOf(x)) > bytesAfterPruning));
+        this.#replace(table, rows,
+          rows.sort((a, b) => b.time - a.time).filter(x => (total += sizeOf(x)) <= bytesAfterPruning));
       void this.#writer.write(["size", "me", this.#bytes += Math.min(total, bytesAfterPruning) - before]);
       this.#pruning = false;
     });

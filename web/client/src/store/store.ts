@@ -4,10 +4,12 @@ import type { State } from "../device/state.js";
 import { randomId } from "../util/basics.js";
 import type { ErrorCode, Problem } from "../wire/errors.js";
 import type {
-  Content, ConversationInfo, FileRef, MembersPage, Message, Profile, Revision, SealedBody, Stored,
+  Content, ConversationInfo, Fields, FileRef, ListPage, MembersPage, Message, Profile, Revision, SealedBody, Stored,
 } from "../wire/types.js";
 
 export interface Identity {
+  /** The owner of the store. Release 0.4.0 named none. */
+  user?: string;
   /** A login with the same word is the same device. */
   word: string;
   token?: string;
@@ -18,7 +20,12 @@ export interface Identity {
   deployment?: string;
   /** As the last `welcome` has named it. An older node names none. */
   incarnation?: string;
-  /** How often the device has met another deployment or incarnation. */
+  /** Whether the last node had the feature `exact_list`. */
+  exact?: boolean;
+  /** As the last login has named them. An older node names neither. */
+  accountCreated?: number;
+  deviceCreated?: number;
+  /** How often the device has met another deployment, incarnation or account. */
   resets?: number;
   /** The ids that the device had, the current one first. */
   devices: string[];
@@ -40,8 +47,8 @@ export interface Identity {
   expiring?: Record<string, number>;
   /** The stored list has all changes up to this cursor. */
   listed?: string;
-  /** The conversations whose cached messages were dropped, and are to be read again. */
-  emptied?: string[];
+  /** By conversation: the seqs of the cached messages that must be read again. With 0 it is all of them. */
+  outdated?: Record<string, number[]>;
   /** By conversation: the read mark that the node does not have yet. */
   marks?: Record<string, number>;
   /** The `can` of the user's profile. */
@@ -50,13 +57,16 @@ export interface Identity {
 
 export const newIdentity = (): Identity => ({ word: randomId() + randomId(), devices: [], counter: 0 });
 
-/** A message or a revision in the outbox. It keeps its counter and its body until the node has stored it. */
+/** A message, a revision or a vote in the outbox. It keeps its counter and its body until the node has stored it. */
 export interface Entry {
   /** Sorts in the order of writing. */
   key: string;
   conversation: string;
   member: "send" | "revise";
-  fields: Content & Partial<Pick<Revision, "target" | "change" | "reaction">>;
+  /** A vote is a revision that has only a `target` and `options`. */
+  fields: Content & Partial<Pick<Revision, "target" | "change" | "reaction">> & { options?: number[] };
+  /** The first seq that the device did not have when the entry was written. */
+  unseenFrom?: number;
   /** The other user of a direct chat, which may not exist yet. */
   peer?: string;
   /** When it was written, in microseconds since 1970. */
@@ -154,6 +164,11 @@ export type Change = { [T in Table]: [table: T, key?: string, value?: Rows[T]] }
 
 export const clearing = (tables: Table[]): Change[] => tables.map(table => [table]);
 
+/** @internal The answers to its requests go into the cache. */
+export interface Requester {
+  request(member: string, fields: Fields): Promise<unknown>;
+}
+
 /**
  * Calls take effect in the order in which they are made. Values are plain JSON. An error with the code `store_failed`
  * ends the chat. After any other error it goes on in memory.
@@ -167,6 +182,8 @@ export interface Store {
   save(changes: Change[], fence?: string): Promise<boolean>;
   /** Removes the store itself. `logout` calls it after it has deleted the rows. */
   delete?(): Promise<void>;
+  /** @internal Fills the cache of a new device. It is here so that a page does not load that code. */
+  preload?(device: Requester, firstPage: ListPage): void;
 }
 
 /** The store no longer exists: another tab has logged out, or the user has cleared the browser's data. */

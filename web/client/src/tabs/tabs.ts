@@ -5,7 +5,7 @@ import type { DeviceEvents, Emit, Options, Upload } from "../device/contract.js"
 import { Device, localRequests } from "../device/device.js";
 import { connecting, type State } from "../device/state.js";
 import type { FallbackStore } from "../store/fallback.js";
-import type { Change } from "../store/store.js";
+import type { Change, Entry } from "../store/store.js";
 import { Writer } from "../store/writer.js";
 import { randomId } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
@@ -29,7 +29,7 @@ const otherLeader: Problem = {
 /** Begins the id of a leader that uploads files and answers `localRequests`. Those up to release 0.3.0 do neither. */
 const withOneOutbox = "+";
 
-export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
+export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: undefined }> {
   state = connecting;
   #name: string;
   #url: string;
@@ -100,6 +100,12 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   broadcast(...post: Post): void {
     this.post(...post);
     this.#receive(post);
+  }
+
+  /** Another leading tab may have sent the entry by the time that it gets the post, so it reads the store. */
+  saved(entry: Entry): void {
+    this.post("outbox");
+    void this.#device?.sender.load(entry);
   }
 
   reconnect(): void {
@@ -238,7 +244,10 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined }> {
   }
 
   #setState(leader: string, state: State): void {
-    const changed = state.name !== this.state.name || leader !== this.#leader || this.#unsure;
+    const mayHaveMissed = leader !== this.#leader || this.#unsure;
+    const changed = state.name !== this.state.name || mayHaveMissed;
+    if (mayHaveMissed)
+      this.emit("missed", undefined);
     const takesOver = state.name === "online" && !state.seals && !!this.#options.sealing && !isHidden();
     if (takesOver) // A leader that cannot seal would hold up this tab's messages.
       this.#election?.join(true);

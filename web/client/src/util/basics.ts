@@ -25,3 +25,12 @@ export function getOrAdd<K, V>(map: Map<K, V>, key: K, make: () => V): V {
     map.set(key, make());
   return map.get(key)!;
 }
+
+/** A copy of an object with this value under `key`. Without a value it lacks the key. */
+export function withKey<T>({ ...all }: Record<string, T> = {}, key: string, value?: T): Record<string, T> {
+  if (value === undefined)
+    delete all[key];
+  else
+    all[key] = value;
+  return all;
+}

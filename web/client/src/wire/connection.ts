@@ -84,7 +84,8 @@ export class Connection {
       if (isTooDeep(fields, maxDepth))
         throw new ParleyError("malformed", `the fields of a request have at most ${maxDepth} levels`);
       const text = JSON.stringify({ id: ++this.#lastId, [member]: fields }, wellFormed);
-      const cost = pagedRequests.includes(member) ? 65 << 10 : 3 * text.length + 256; // No less than its frame.
+      const isPaged = member.endsWith("s") || pagedRequests.includes(member);
+      const cost = isPaged ? 65 << 10 : 3 * text.length + 256; // No less than its frame.
       this.#pending.set(this.#lastId, [resolve, reject, cost]);
       this.#queue.push([text, cost]);
       queueMicrotask(() => this.#flush());
@@ -148,6 +149,8 @@ export class Connection {
     for (const record of recordsIn(value)) {
       markUnknown(record);
       cutFallback(record as Said);
+      if ((record as Said).own_reactions)
+        (record as Said).reacted = (record as Said).own_reactions;
     }
     if (member === "welcome") {
       this.#maxRequests = value.credit_sends;

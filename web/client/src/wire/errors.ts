@@ -2,7 +2,7 @@ import type * as json from "./json.js";
 
 /** The codes of docs/reference/errors.md, and those of the library. Later nodes may add others. */
 export type ErrorCode = Exclude<json.ErrorCode, "none"> | "offline" | "closed" | "logged_out" | "restored"
-  | "not_set_up" | "wrong_recovery_key" | "identity_changed" | "store_failed"
+  | "outbox_full" | "not_set_up" | "wrong_recovery_key" | "identity_changed" | "store_failed"
   | "no_prf" | "cancelled" | "insecure_origin" | "unknown_passkey" | "passkey_not_stored";
 
 /** An error as plain data, as on the wire. */

@@ -1,6 +1,6 @@
 // Mentions and their places in a text. The node's twin is schema/client/mentions.cpp.
 
-import { contentLimits } from "../limits.js";
+import { maxSpanBytes } from "../limits.js";
 import { fromUtf8 } from "../util/utf8.js";
 import type { Content, MentionSpan } from "./types.js";
 
@@ -27,7 +27,7 @@ export function fittingSpans({ text, mention_spans = [] }: Text): MentionSpan[] 
   return mention_spans.filter(({ offset, length }) => {
     const end = offset + length;
     const fits = offset >= from && bytes[offset] === atSign && Number.isInteger(length) && length > 1
-      && length <= contentLimits.spanBytes && end <= bytes.length && (bytes[end]! & 0xc0) !== 0x80;
+      && length <= maxSpanBytes && end <= bytes.length && (bytes[end]! & 0xc0) !== 0x80;
     from = fits ? end : from;
     return fits;
   });

@@ -3,13 +3,13 @@
 import { eventKinds } from "./json.js";
 import { mentionedIn } from "./mentions.js";
 import type {
-  Content, Gone, HistoryPage, ListPage, ListRow, Message, Revision, Said, Stored, Thumbnail,
+  Content, Gone, Happened, HistoryPage, ListPage, ListRow, Message, Revision, Said, Stored, Tally, Thumbnail,
 } from "./types.js";
 
 /** The objects of an answer or a push that may be messages. */
 export function recordsIn(value: object): Message[] {
   const { messages = [], conversations = [value as ListRow] } = value as Partial<HistoryPage & ListPage>;
-  return [value as Message, ...messages, ...conversations.flatMap(x => x.last ?? [])];
+  return [value as Message, ...messages, ...conversations.flatMap(x => [x.last ?? [], x.preview ?? []].flat())];
 }
 
 /** Removes the last line of a text, which stands for the attachments in clients that cannot show them. */
@@ -23,10 +23,10 @@ export function cutFallback(x: Pick<Said, "text" | "attachments" | "fallback">):
  * Gives the type "unknown" to a message of a later release, and removes the marks that only the library may set. A room
  * has a `type` too, but no `conversation`.
  */
-export function markUnknown(x: Message | undefined): void {
-  delete (x as Said | undefined)?.protection;
-  delete (x as Said | undefined)?.unreadable;
-  if (x?.conversation && x.type && !(x.type === "event" ? eventKinds.includes(x.event_kind)
+export function markUnknown(x: Message): void {
+  delete (x as Said).protection;
+  delete (x as Said).unreadable;
+  if (x.conversation && x.type && !(x.type === "event" ? eventKinds.includes(x.event_kind)
     : x.type === "revision" ? ["edit", "recall", "react", "unreact"].includes(x.change)
       : x.type === "message" || x.type === "tombstone"))
     x.type = "unknown";
@@ -38,7 +38,9 @@ export const pick = <T, K extends keyof T>(x: T, keys: K[]): Pick<T, K> =>
 export const headerOf = (x: Message) =>
   pick(x, ["conversation", "seq", "ordinal", "time", "sender", "sender_id", "client_id", "apart"]);
 
-export const storedOf = (x: Stored): Stored => pick(x, ["conversation", "seq", "time", "expires"]);
+/** The result of a vote also has the poll's `tally`. */
+export const storedOf = (x: Stored & Pick<Said, "tally">): Stored =>
+  pick(x, ["conversation", "seq", "time", "expires", "tally"]);
 
 export const bodyOf = (x: Content): Content => pick(x, ["text", "file", "location", "kind", "body"]);
 
@@ -73,6 +75,10 @@ export function asStored({ attachments = [], ...x }: Content): Content {
 
 /** Whether a room with threads apart keeps this content out of its timeline. */
 export const isOnlyForThread = (x: Content): boolean => !!x.thread && !x.also_in_room && !x.mention_all;
+
+/** Stands for the event of the user's own vote, which may come after the answer. */
+export const tallyEvent = (conversation: string, sender: string, target: number, tally: Tally): Message =>
+  ({ type: "event", aside: 1, seq: tally.seq, members: [] as string[], conversation, sender, target, tally }) as Message;
 
 /** A thread outlasts its root. */
 export const tombstone = (x: Message, why: Gone["why"]): Gone =>
@@ -111,6 +117,15 @@ export const isSilent = (x?: Message): boolean =>
 /** Whether this is the event that stands for changes of members that it does not name. It is never shown. */
 export const hidesMembers = (x?: Message): boolean => x?.type === "event" && x.event_kind === "members_changed";
 
+/** The seq of the message that a record changes, if it is a revision or a hidden event. */
+export const targetOf = (x: Message): number | undefined =>
+  x.type === "revision" ? x.message ?? x.target : x.aside && (x as Happened).target;
+
+/** The seq of a message whose new state only the node has: its annotations, or a count after a recall. */
+export const outdatedBy = (x: Message): number | undefined =>
+  (x as Happened).annotation ? targetOf(x)
+    : x.type === "revision" && x.change === "recall" ? x.message ?? x.thread : undefined;
+
 /** The message after a revision. Applying a revision again changes nothing. */
 export function revised(target: Message, x: Revision): Message {
   if (target.type !== "message" || target.seq !== x.target)
@@ -121,7 +136,7 @@ export function revised(target: Message, x: Revision): Message {
     // A sealed edit proves its own sender, and must not speak for another one.
     return target.edited! >= x.seq || (x.protection && x.sender_id !== target.sender_id) ? target : {
       ...headerOf(target),
-      ...pick(target, ["type", "reactions", "expires", "replies", "last_reply", "reply_to", "forwarded"]),
+      ...pick(target, ["type", "reactions", "reacted", "expires", "replies", "last_reply", "reply_to", "forwarded"]),
       // A sealed edit repeats the attachments, and must not vouch for annotations.
       ...pick(x.protection && x.protection !== "plain" ? { attachments: x.attachments }
         : { attachments: attachmentsAfter(target, x), annotations: target.annotations },

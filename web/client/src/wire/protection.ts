@@ -6,13 +6,10 @@ import { conversationId, directId } from "./ids.js";
 import { headerOf, pick } from "./messages.js";
 import type { Content, Message, Revision, Said, Unreadable } from "./types.js";
 
-const lines: Record<Unreadable["why"], string> = {
+/** The reasons for which the core cannot open a message. The module `sealed` has further ones. */
+export const unreadableLines = {
   no_module: "This message is encrypted, and this program has no module to open it.",
-  not_set_up: "This message is encrypted. Enter your recovery key to read it on this device.",
-  no_key: "This message was not encrypted for this device. Your recovery key may open it.",
-  outside: "This device has lost the keys of the conversation. Repair it to read new messages.",
   invalid: "This message is damaged or forged.",
-  duplicate: "This message repeats another one.",
   store_failed: "This message is encrypted, and the store with the keys has failed.",
 };
 
@@ -41,11 +38,12 @@ export const isSealed = (x?: Message): x is Said | Revision => !!x && hasContent
 export const envelopeOf = <T extends Said | Revision>(x: T): T => ({
   ...headerOf(x), ...pick(x as Revision, ["target", "change"]),
   ...pick(x as Said,
-    ["type", "edited", "reactions", "reaction_records", "expires", "replies", "last_reply", "also_in_room"]),
+    ["type", "edited", "reactions", "reacted", "reaction_records", "expires", "replies", "last_reply", "also_in_room"]),
 }) as Message as T;
 
 /** It stays in its thread, where the node counts it. */
-export const unreadable = <T extends Said | Revision>(x: T, why: Unreadable["why"]): T =>
+export const unreadable = <T extends Said | Revision, Why extends Unreadable["why"]>(x: T, why: Why,
+  lines = unreadableLines as Record<Why, string>): T =>
   ({ ...envelopeOf(x), ...pick(x, ["thread"]), protection: "unreadable", unreadable: { why, text: lines[why] } });
 
 /** Marks a message that no module has opened. */

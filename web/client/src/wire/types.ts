@@ -50,7 +50,10 @@ export interface Protected {
   unreadable?: Unreadable;
 }
 
-export type Said = json.ContentMessage & Protected;
+export type Said = json.ContentMessage & Protected & {
+  /** In views: the user's own reactions. */
+  reacted?: string[];
+};
 
 export type Revision = json.RevisionMessage & Protected;
 
@@ -93,7 +96,8 @@ export interface FoundPage<Next> {
 }
 
 /** A conversation in the user's list. */
-export interface ConversationInfo extends Omit<json.Conversation, "last" | "data" | "member_data"> {
+export interface ConversationInfo extends Omit<json.Conversation, "last" | "preview" | "data" | "member_data"> {
+  /** The last message that the user can see, without its reactions. It is no event. */
   last?: Message;
 }
 
@@ -123,7 +127,7 @@ export interface HistoryPage extends Requiring<Omit<json.HistoryPage, "messages"
 }
 
 /** Only a page that was asked for data has it. */
-export type ListRow = ConversationInfo & Pick<json.Conversation, "data" | "member_data" | "revised">;
+export type ListRow = ConversationInfo & Pick<json.Conversation, "data" | "member_data"> & { preview?: Message };
 
 export interface ListPage extends Partial<Omit<json.ConversationsPage, "conversations">> {
   conversations: ListRow[];

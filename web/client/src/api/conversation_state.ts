@@ -1,0 +1,367 @@
+// What a tab has of one conversation: its row of the list, its views, receipts and permissions.
+
+import { inSendingOrder } from "../device/outgoing.js";
+import { messageOf } from "../device/sender.js";
+import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
+import { bySeq, lastMessages } from "../store/message_cache.js";
+import type { Entry } from "../store/store.js";
+import { ignore } from "../util/basics.js";
+import { Emitter } from "../util/emitter.js";
+import type { ParleyError } from "../wire/errors.js";
+import { userId } from "../wire/ids.js";
+import {
+  atTime, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread, revised,
+} from "../wire/messages.js";
+import { marked } from "../wire/protection.js";
+import type {
+  ConversationInfo, Data, Happened, ListRow, Member, Message, Receipt, Revision, Scheduled, Signal,
+} from "../wire/types.js";
+import type { ChatServices } from "./contract.js";
+import { Permissions } from "./permissions.js";
+import { RoomData } from "./room_data.js";
+import { View, type ViewOptions } from "./view.js";
+
+interface ConversationEvents<Self> {
+  /** The name of a member who is writing. */
+  typing: string;
+  receipt: Receipt;
+  signal: Signal;
+  /** A scheduled message of the user has a new state. */
+  scheduled: Scheduled;
+  can: readonly string[] | undefined;
+  change: Self;
+  /** Members, roles or permissions may have changed, and perhaps no message of a view shows that. */
+  members: undefined;
+  /** A message was edited, recalled or reacted to, also one that is in no view. */
+  revision: Revision;
+  /** @internal An event of the timeline, also one that is in no view. */
+  event: Happened;
+}
+
+/** The chat that owns a conversation, and reports its changes. */
+interface Owner<Self> extends ChatServices {
+  emit(event: "change", conversation: Self): void;
+}
+
+const countsAsReading = (x: Message) => x.type !== "event" && !x.aside && !x.apart && !x.keeps_unread;
+
+/** `Self` is the class that programs get, `Conversation`. */
+export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
+  /** @internal The row that the node has given. */
+  declare row: ConversationInfo | undefined;
+  /** The other user of a direct chat; `(deleted)` when that account is gone. */
+  declare peer: string | undefined;
+  /** Whether its messages are encrypted end to end. It never becomes false again. */
+  sealed = false;
+  /** Whether new replies stand only in their threads. It loads with the view of a thread. */
+  threadsApart = false;
+  /** How far the other members are, by user id. */
+  readonly receipts = new Map<string, Receipt>();
+  /** @internal By user id. */
+  readonly names = new Map<string, string>();
+  /** @internal The last messages of a live room, by client id. */
+  readonly live = new Map<string, Message>();
+  /** @internal Keeps views with subscribers alive. Others last as long as the program refers to them. */
+  readonly subscriptions = new Map<unknown, View>();
+  declare readonly id: string;
+  /** @internal */
+  declare readonly chat: Owner<Self>;
+  #views: WeakRef<View>[] = [];
+  #data: RoomData;
+  #permissions = new Permissions(() => {
+    this.changed();
+    this.emit("can", this.can);
+  });
+
+  /** @internal */
+  constructor(chat: Owner<Self>, id: string) {
+    super();
+    this.chat = chat;
+    this.id = id;
+    this.#data = new RoomData(chat, id, () => this.#announce());
+  }
+
+  /** Its row of the list, once that is known. A direct chat has an empty one while its first message waits. */
+  get info(): ConversationInfo | undefined {
+    return this.row ?? (this.peer && this.#waiting ? {
+      conversation: this.id, kind: "direct", title: this.peer, head: 0, read: 0, unread: 0, first_seq: 1, last_seq: 0,
+      mentions: 0, active: 0, pinned: false, muted_until: 0, hidden: false,
+    } : undefined);
+  }
+
+  /** The message that a list shows: the newest one of the outbox, whose `seq` is 0, or `last` with waiting edits. */
+  get latest(): Message | undefined {
+    const entry = this.#waiting;
+    return entry ? messageOf(entry, { sender: this.chat.user, sender_id: this.chat.userId })
+      : this.entries().reduce((last, { fields, refused }) => last && fields.change && !fields.reaction && !refused
+        ? revised(last, { ...fields, seq: Infinity } as Revision) : last, this.last);
+  }
+
+  /** The time by which a list is ordered. It counts the messages of the outbox. */
+  get active(): number {
+    const entry = this.#waiting;
+    return Math.max(this.row?.active ?? 0, entry ? entry.time + this.chat.clock.skew : 0);
+  }
+
+  get title(): string {
+    return this.row?.title ?? this.peer ?? "";
+  }
+
+  get unread(): number {
+    return this.row?.unread ?? 0;
+  }
+
+  get last(): Message | undefined {
+    const last = this.row?.last;
+    return last && atTime(last, this.chat.clock.now()); // The timers of a hidden page are late.
+  }
+
+  get tags(): string[] {
+    return this.row?.tags ?? [];
+  }
+
+  /** The user's permissions here. They load with a view, and stay current while there is one. It needs `policy`. */
+  get can(): readonly string[] | undefined {
+    return this.#permissions.now;
+  }
+
+  /** The messages and revisions that were refused for good. They stay until the chat's `drop` or `retry`. */
+  get refused(): Entry[] {
+    return this.entries().filter(entry => entry.refused);
+  }
+
+  /** What backends have stored on the room. It stays current once `list` with `data`, or `loadData`, has loaded it. */
+  get data(): Data | undefined {
+    return this.#data.now.data;
+  }
+
+  /** The same for the user's membership. */
+  get memberData(): Data | undefined {
+    return this.#data.now.member_data;
+  }
+
+  loadData(): Promise<void> {
+    return this.#data.load();
+  }
+
+  /** The name for a user id; empty if it is not known. */
+  nameOf(user: string): string {
+    return this.names.get(user) ?? [this.peer, this.chat.user].find(name => name && userId(name) === user) ?? "";
+  }
+
+  /** The last messages or the last replies of a thread, and all that follow. It includes shared history. */
+  view(options: ViewOptions = {}): View {
+    const view = new View(this.chat, this, options);
+    this.#views.push(new WeakRef(view));
+    return view;
+  }
+
+  /** Stops updating a view now, and not only when it is garbage. */
+  leave(view: View): void {
+    this.#views = this.#views.filter(x => x.deref() !== view);
+  }
+
+  // -- events of the device ----------------------------------------------------------------------
+
+  /** @internal */
+  views(): View[] {
+    return (this.#views = this.#views.filter(x => x.deref())).map(x => x.deref()!);
+  }
+
+  /** @internal Its part of the outbox. */
+  entries(): Entry[] {
+    return inSendingOrder([...this.#queue]);
+  }
+
+  /** @internal */
+  async cachedPins(): Promise<Message[]> {
+    const pins = await this.chat.store.read("pins", this.id);
+    return pins.filter(x => expiryOf(x) > this.chat.clock.now()).sort((a, b) => a.seq - b.seq);
+  }
+
+  /** @internal Takes names, receipts and permissions from the cache. Returns the cached records. */
+  async loadCache(): Promise<Message[]> {
+    const { store, cacheLoaded } = this.chat;
+    const [cached, [details]] =
+      await Promise.all([store.read("messages", this.id), store.read("details", this.id), cacheLoaded]);
+    if (details && !this.can)
+      this.threadsApart ||= !!details.threadsApart;
+    this.#permissions.assume(details?.can);
+    details?.page?.members.forEach(member => this.#takeMember(member));
+    for (const x of details ? cached : [])
+      if (countsAsReading(x) && x.seq > (this.receipts.get(x.sender_id)?.read ?? Infinity))
+        this.receipt({ user_id: x.sender_id, delivered: x.seq, read: x.seq });
+    return cached[0] || !this.last || this.chat.state.name === "online"
+      ? lastMessages(bySeq(cached), this.chat.user) : [this.last];
+  }
+
+  /** @internal */
+  changed(): void {
+    this.views().forEach(view => view.changed());
+  }
+
+  /** @internal */
+  update(info: ConversationInfo): void {
+    this.sealed ||= !!info.sealed;
+    const { clock } = this.chat;
+    const last = info.last && marked(atTime(info.last, clock.now()), this.sealed);
+    if (info.kept_from !== this.row?.kept_from)
+      this.changed();
+    this.row = last === info.last ? info : { ...info, last };
+    clock.ringAt(expiryOf(last));
+    if (info.kind === "direct")
+      this.peer = info.title;
+    this.#announce();
+  }
+
+  /** @internal Erases the messages whose time has come. */
+  expire(): void {
+    const { clock } = this.chat;
+    this.views().forEach(view => view.expire());
+    if (expiryOf(this.row?.last) <= clock.now())
+      this.update(this.row!);
+    clock.ringAt(expiryOf(this.row?.last));
+  }
+
+  /** @internal */
+  markSealed(): void {
+    if (this.sealed)
+      return;
+    this.sealed = true;
+    this.changed();
+    this.#announce();
+  }
+
+  /** @internal */
+  takeData(row: ListRow): void {
+    this.#data.take(row);
+  }
+
+  /** @internal Drops all that the node has given. It emits no `change`, whose listeners expect a row. */
+  forget(): void {
+    this.row = undefined;
+    this.receipts.clear();
+    this.live.clear();
+    this.#data.forget();
+    this.views().forEach(view => view.forget());
+  }
+
+  /** @internal */
+  reconnected(): void {
+    this.views().forEach(view => void view.load());
+    this.#data.refresh();
+  }
+
+  /** @internal */
+  add(message: Message): void {
+    const { seq, sender_id: user_id } = message;
+    this.names.set(user_id, message.sender);
+    if (seq) {
+      this.views().forEach(view => view.add(message));
+      this.#data.add(message);
+      if (changesPast(message, this.chat.user))
+        this.views().forEach(view => view.reset());
+      if (hidesMembers(message))
+        void this.renewMembers();
+      else if (this.views()[0] && changesPermissions(message, this.chat.user))
+        void this.loadMembers();
+      if (message.type === "message" && !message.unreadable && isOnlyForThread(message))
+        this.threadsApart = !!message.apart;
+      if (message.type === "event" && !message.aside)
+        this.emit("event", message);
+      if (countsAsReading(message))
+        this.receipt({ user_id, delivered: seq, read: seq });
+    } else if (message.type === "revision") { // A recall that lies outside the user's stay.
+      this.views().forEach(view => view.erase([message.target], "recalled"));
+    } else if (!message.aside) {
+      if (this.live.set(clientId(message.client_id), message).size > maxLiveMessages)
+        this.live.delete(this.live.keys().next().value!);
+      this.changed();
+    }
+    if (message.type === "revision")
+      this.emit("revision", message);
+  }
+
+  /** @internal */
+  receipt({ user_id, delivered, read }: Omit<Receipt, "conversation">): void {
+    if (user_id === this.chat.userId)
+      return;
+    const receipt = {
+      conversation: this.id, user_id,
+      delivered: Math.max(this.receipts.get(user_id)?.delivered ?? 0, delivered),
+      read: Math.max(this.receipts.get(user_id)?.read ?? 0, read),
+    };
+    this.receipts.set(user_id, receipt);
+    this.changed();
+    this.emit("receipt", receipt);
+  }
+
+  /** @internal */
+  async typed(user: string): Promise<void> {
+    if (!this.nameOf(user))
+      await this.loadMembers();
+    if (this.nameOf(user))
+      this.emit("typing", this.nameOf(user));
+  }
+
+  /** @internal Loads their names and receipts, and the user's permissions. */
+  async loadMembers(): Promise<void> {
+    const room = this.id;
+    const setPermissions = this.#permissions.ask();
+    try {
+      const page = await this.chat.request("members", { room, limit: maxMembersWithReceipts })
+        .catch((error: ParleyError) => {
+          if (error.code !== "forbidden") // The user lacks `see_members`.
+            throw error;
+        });
+      page?.members.forEach(member => this.#takeMember(member));
+      setPermissions(page ? page.permissions : (await this.chat.request("get_room", { room })).can);
+    } catch (error) {
+      if (!(error as ParleyError).retryable)
+        setPermissions(this.can && []);
+    }
+  }
+
+  /** @internal */
+  async loadThreadsApart(): Promise<void> {
+    const room = !this.peer && await this.chat.request("get_room", { room: this.id }).catch(ignore);
+    if (room && !!room.threads_apart !== this.threadsApart) {
+      this.threadsApart = !this.threadsApart;
+      this.changed();
+    }
+  }
+
+  /** @internal The user may have come or gone too, and may then read more or less of the past. */
+  async renewMembers(): Promise<void> {
+    this.emit("members", undefined);
+    const wasOut = !this.can?.[0];
+    if (this.views()[0])
+      await this.loadMembers();
+    if (wasOut !== !this.can?.[0])
+      this.views().forEach(view => view.reset());
+  }
+
+  /** The newest message of the outbox. Lists ask for it at each change, so it sorts nothing. */
+  get #waiting(): Entry | undefined {
+    let newest: Entry | undefined;
+    for (const x of this.#queue)
+      if (x.member === "send" && !x.refused && x.key > (newest?.key ?? ""))
+        newest = x;
+    return newest;
+  }
+
+  get #queue(): Iterable<Entry> {
+    return this.chat.outbox.queues.get(this.id)?.values() ?? [];
+  }
+
+  #takeMember(member: Member): void {
+    this.names.set(member.user_id, member.name);
+    this.receipt(member);
+  }
+
+  #announce(): void {
+    const self = this as unknown as Self;
+    this.emit("change", self);
+    this.chat.emit("change", self);
+  }
+}
