@@ -9,7 +9,7 @@ import type { User } from "../../web/test/users.js";
 import { becomes, eventually } from "../../web/test/wait.js";
 import type { Adapter, Adapters, Call } from "./adapter.js";
 import type { FrameProxy } from "./frame_proxy.js";
-import type { Commands, Delivery, Feature, Line, ListRow, Place, Row, Window } from "./protocol.js";
+import type { Commands, Delivery, Feature, Line, ListRow, Opening, Place, Row, Window } from "./protocol.js";
 
 export const addressOf = (to: string | { name: string }): string => typeof to === "string" ? to : `@${to.name}`;
 
@@ -31,6 +31,8 @@ async function queued<T>(call: Call<T>): Promise<Call<T>> {
 export class Client {
   /** The store lies alone in it. */
   folder = mkdtempSync(join(tmpdir(), "parley-store-"));
+  /** Replaces fields of each later `open`. */
+  opening: Partial<Opening> = {};
   state: Line["state"];
   readonly lines: Line[] = [];
   readonly received: Delivery[] = [];
@@ -57,7 +59,11 @@ export class Client {
   }
 
   call<C extends keyof Commands>(command: C, fields: Commands[C][0]): Promise<Commands[C][1]> {
-    return this.#adapter!.call(command, fields).done;
+    return this.start(command, fields).done;
+  }
+
+  start<C extends keyof Commands>(command: C, fields: Commands[C][0]): Call<Commands[C][1]> {
+    return this.#adapter!.call(command, fields);
   }
 
   // -- the chat ----------------------------------------------------------------------------------
@@ -71,8 +77,8 @@ export class Client {
         this.received.push(line.message);
     };
     this.state = undefined;
-    const { name: user, jwt } = this.user;
-    await this.call("open", { url: this.proxy.url, user, jwt, store: join(this.folder, "store") });
+    const [user, jwt] = [this.name, this.opening.tokens ? undefined : this.user.jwt];
+    await this.call("open", { url: this.proxy.url, user, jwt, store: join(this.folder, "store"), ...this.opening });
   }
 
   async reopen(): Promise<void> {

@@ -78,6 +78,7 @@ export class FrameProxy {
   readonly attempts: number[] = [];
   /** The method and path of each HTTP request. */
   readonly requests: string[] = [];
+  #countdown: { frames: number; action: () => void } | undefined;
   #heldUploads: (() => void)[] | undefined;
   readonly #links: Link[] = [];
   readonly #interceptors = new Set<{ kind: Kind; take: (frame: never) => boolean }>();
@@ -91,6 +92,11 @@ export class FrameProxy {
   /** The client's end of the latest connection. */
   get socket(): WebSocket {
     return this.#links.at(-1)!.client;
+  }
+
+  /** Whether the node has accepted a login on a connection that is still open. */
+  get loggedIn(): boolean {
+    return this.frames("< session").some(x => this.#links[x.link - 1]!.client.readyState === WebSocket.OPEN);
   }
 
   async start(): Promise<this> {
@@ -175,6 +181,11 @@ export class FrameProxy {
     return open.length;
   }
 
+  /** Runs `action` when the node has sent so many more frames. It replaces an earlier call. */
+  afterFrames(frames: number, action: () => void = ignore): void {
+    this.#countdown = { frames, action };
+  }
+
   /** Cuts, and plays what the client wrote to the node again, while the client reconnects. */
   cutAndDuplicate(): number {
     for (const { written } of this.#open())
@@ -250,6 +261,8 @@ export class FrameProxy {
           answer: (member, fields) => from.send(JSON.stringify({ id, [member]: fields })),
         };
         this.log.push(frame);
+        if (arrow === "<" && this.#countdown && this.#countdown.frames-- === 0)
+          this.#countdown.action();
         if (![...this.#interceptors].some(({ kind, take }) => kind === frame.kind && take(frame as never)))
           frame.pass();
       }

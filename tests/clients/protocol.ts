@@ -32,6 +32,13 @@ export interface Row {
 /** A message of a view. Its `seq` is 0 while it is in the outbox. */
 export interface WindowRow extends Row {
   key: string;
+  sender?: string;
+  /** The seq of its last edit. */
+  edited?: number;
+  event_kind?: string;
+  /** The user's own reactions. */
+  reacted?: string[];
+  tally?: { counts: number[]; chosen?: number[]; ended?: boolean };
   /** The sender's display name, once the library has it. */
   name?: string;
   /** The name of its first file. */
@@ -60,33 +67,60 @@ export interface ListRow {
   title?: string;
   unread: number;
   mentions: number;
+  read?: number;
+  pinned?: boolean;
+  unread_from?: number;
+  last_seq?: number;
   last?: Row;
+}
+
+export interface Opening {
+  url: string;
+  user: string;
+  store: string;
+  jwt?: string;
+  /** The URL of a backend that issues short tokens. It replaces `jwt`. */
+  tokens?: string;
+  max_backlog?: number;
+}
+
+export interface Draft {
+  text: string;
+  thread?: number;
+  reply_to?: number;
+  mentions?: string[];
+  poll?: { options: string[] };
 }
 
 /** The fields of each command, and those of its `ok`. */
 export interface Commands {
-  open: [{ url: string; user: string; jwt: string; store: string }, object];
-  send: [{ to: string; text: string; thread?: number }, Place];
+  open: [Opening, object];
+  send: [{ to: string } & Draft, Place];
   request: [{ name: string; fields: object }, object];
   logout: [object, object];
   close: [object, object];
   refused: [{ to: string }, { messages: { text?: string; code: string }[] }];
   discard: [{ to: string }, object];
   view: [{ to: string }, { messages: Row[] }];
-  list: [object, { conversations: ListRow[] }];
+  list: [{ all?: boolean }, { conversations: ListRow[] }];
   can: [{ to?: string }, { can?: readonly string[] }];
   grow: [{ to: string }, Place];
   piece: [{ text?: string }, object];
   growing: [{ to: string }, { texts: string[] }];
   background: [{ on: boolean }, object];
   stall: [{ on: boolean }, object];
-  window: [{ to: string; thread?: number; at?: number }, Window];
+  window: [{ to: string; thread?: number; at?: number; size?: number }, Window];
+  close_window: [{ to: string; thread?: number }, object];
   move: [{ to: string; thread?: number; where: "older" | "newer" | "end" | number }, object];
   send_file: [{ to: string; path: string; text?: string }, Place];
   edit: [{ to: string; seq: number; text: string }, object];
-  react: [{ to: string; seq: number; reaction: string }, object];
+  recall: [{ to: string; seq: number }, object];
+  react: [{ to: string; seq: number; reaction: string; on?: boolean }, object];
+  vote: [{ to: string; seq: number; options: number[] }, object];
   read: [{ to: string; seq: number }, object];
   cancel: [{ to: string; key: string }, { cancelled: boolean }];
+  retry: [{ to: string }, object];
+  outbox: [object, { waiting: number }];
   network: [object, object];
   push_token: [{ app: string; token: string }, object];
   notification: [{ payload: object }, Partial<Place>];

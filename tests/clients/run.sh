@@ -3,6 +3,7 @@
 #
 #   tests/clients/run.sh javascript,python [RULE...]   the scenarios, or those of some rules
 #   tests/clients/run.sh javascript,python trial       the mixed trial
+#   tests/clients/run.sh javascript oracle [SEED...]   random histories, compared with the HTTP API
 #   tests/clients/run.sh features                      writes the table in tools/sdk/README.md anew
 set -eu
 run=$(dirname "$0")/../../web/test/run.sh
@@ -12,5 +13,6 @@ shift
 case $PARLEY_LIBRARIES,$* in
   features,) exec "$run" $suite/write_features.ts ;;
   *,trial) exec "$run" $suite/test/trial.test.ts ;;
+  *,oracle*) shift && PARLEY_CHOSEN_SEEDS=$* exec "$run" $suite/oracle/main.ts ;;
   *) PARLEY_RULES=$* exec "$run" $suite/test_chosen.ts ;;
 esac

@@ -1,11 +1,13 @@
 // The form of a scenario, and the stage on which it runs.
 
+import { Backend } from "../../web/client/src/backend.js";
 import type { Node } from "../../web/test/node.js";
 import { startJwtNode, User } from "../../web/test/users.js";
 import type { Adapters } from "./adapter.js";
 import { addressOf, Client } from "./client.js";
 import { FrameProxy } from "./frame_proxy.js";
 import type { Feature, Place } from "./protocol.js";
+import { TokenBackend } from "./token_backend.js";
 
 export interface Stage {
   /** The library under test. It is online, with a new store. */
@@ -17,6 +19,8 @@ export interface Stage {
   node: Node;
   /** Returns another program of ada, with a proxy and a store of its own. It is not open yet. */
   another: () => Promise<Client>;
+  /** Creates an app's backend, from which the next `open` of this program gets short tokens. */
+  addBackend: (client: Client) => Promise<{ backend: Backend; tokens: TokenBackend }>;
 }
 
 export interface Scenario {
@@ -28,10 +32,14 @@ export interface Scenario {
   slow?: true;
   /** It restores the node or changes its settings, so it gets one that no other scenario uses. */
   ownNode?: true;
+  /** ada logs in with short tokens. */
+  shortTokens?: true;
   /** It gets a node of its own, with these options. */
   nodeOptions?: string[];
   run(stage: Stage): Promise<void>;
 }
+
+let services = 0;
 
 export async function play(scenario: Scenario, shared: Node, adapters: Adapters): Promise<void> {
   const node = scenario.ownNode || scenario.nodeOptions ? await startJwtNode(...scenario.nodeOptions ?? []) : shared;
@@ -42,18 +50,30 @@ export async function play(scenario: Scenario, shared: Node, adapters: Adapters)
     clients.push(client);
     return client;
   };
+  const backends: TokenBackend[] = [];
+  const addBackend = async (client: Client) => {
+    const backend = new Backend(node.url, await node.addKey(`app${++services}`, "users", "act", "configure"));
+    const issue = (device: string) => backend.issueToken(`@${user.name}`, { device });
+    const tokens = await new TokenBackend(issue, client.proxy).start();
+    backends.push(tokens);
+    client.opening.tokens = tokens.url;
+    return { backend, tokens };
+  };
   let passed = false;
   try {
     const ada = await another();
+    if (scenario.shortTokens)
+      await addBackend(ada);
     await ada.open();
     await ada.online();
-    await scenario.run({ ada, proxy: ada.proxy, bob, node, another });
+    await scenario.run({ ada, proxy: ada.proxy, bob, node, another, addBackend });
     passed = true;
   } catch (cause) {
     throw new Error([(cause as Error).message, ...clients.map(client => client.describe())].join("\n"), { cause });
   } finally {
     for (const client of clients)
       await client.end(passed);
+    backends.forEach(backend => backend.stop());
     if (node !== shared)
       await node.remove();
   }
@@ -77,13 +97,19 @@ export function expire({ proxy }: Stage, text: string, inMs: number): void {
     && Object.assign(x, { expires: x.time + inMs * 1000 });
   proxy.rewrite("< message", change);
   proxy.rewrite("< history", page => page.messages.forEach(change));
-  proxy.rewrite("< conversation", row => change(row.last));
-  proxy.rewrite("< conversations", page => page.conversations.forEach(row => change(row.last)));
+  proxy.rewrite("< conversation", row => [row.last, row.preview].forEach(change));
+  proxy.rewrite("< conversations", page => page.conversations.flatMap(row => [row.last, row.preview]).forEach(change));
 }
 
 export async function createRoom(owner: User, members: { name: string }[], options?: object): Promise<string> {
   const body = { title: "a room", members: members.map(x => x.name), ...options };
   return (await owner.http<{ room: string }>("POST", "rooms", body)).room;
+}
+
+/** Logs another device of the user in and out. That ends all short tokens of the user. */
+export async function logOutElsewhere(user: User): Promise<void> {
+  const { token } = await user.http<{ token: string }>("POST", "sessions", { jwt: user.jwt, device: "laptop" });
+  await new Backend(user.node.url, `${user.name}~${token}`).logOut();
 }
 
 /** The fields of an `error` that the proxy gives in the node's place. With a pause it is retryable. */

@@ -1,6 +1,6 @@
 // The screen of a conversation, from the stores behind useMessages, useRoom, useNames and useTyping.
 
-import type { Chat, Conversation, Said, View, ViewOptions } from "../../../web/client/src/index.js";
+import type { Chat, Conversation, Happened, Said, View, ViewOptions } from "../../../web/client/src/index.js";
 import { Activity, Room, stateOf, unexpired } from "../../../web/client/src/internal.js";
 import type { Window } from "../protocol.js";
 
@@ -11,7 +11,7 @@ export class Screen {
   readonly #stops: (() => void)[];
 
   constructor(chat: Chat, conversation: Conversation, options: ViewOptions, show: (state: Window) => void) {
-    this.view = conversation.view({ ...options, last: 20, with: ["people"] });
+    this.view = conversation.view({ ...options, with: ["people"] });
     this.#room = new Room(chat, conversation, this.view);
     this.#activity = new Activity(chat, conversation, false);
     this.#stops = [this.view, this.#room, this.#activity, stateOf(chat).people]
@@ -21,10 +21,11 @@ export class Screen {
   state(): Window {
     const { chat, conversation: { can, sealed }, pins } = this.#room;
     const messages = this.view.get().map(row => {
-      const { key, seq, type, text, receipt, sender, waiting } = row;
-      const { reactions, replies, file, attachments } = row as Said;
+      const { key, seq, type, text, receipt, sender, waiting, reacted } = row;
+      const { reactions, replies, file, attachments, edited, tally } = row as Said;
       return {
-        key, seq, type, text, receipt, reactions, replies, name: stateOf(chat).people.nameOf(sender),
+        key, seq, type, text, receipt, reactions, replies, sender, edited, reacted, tally,
+        event_kind: (row as Happened).event_kind, name: stateOf(chat).people.nameOf(sender),
         file: (file ?? attachments?.[0])?.name, refused: waiting?.refused?.code,
       };
     });

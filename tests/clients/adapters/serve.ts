@@ -12,7 +12,7 @@ import { LiveList } from "../../../web/client/src/list.js";
 import { fileFrom, followAppState, followNetInfo, placeOf, setPushToken } from "../../../web/client/src/native.js";
 import type { JournalStore } from "../../../web/client/src/store.js";
 import { getOrAdd, ignore } from "../../../web/client/src/util/basics.js";
-import type { Commands, Feature, Line } from "../protocol.js";
+import type { Commands, Feature, Line, Opening } from "../protocol.js";
 import { Screen } from "./screen.js";
 
 export interface Platform {
@@ -42,22 +42,36 @@ const fileAt = (path: string) => fileFrom({
     Buffer.concat(await createReadStream(path, { start, end: start + length - 1 }).toArray() as Buffer[]),
 });
 
+function loginOf({ user, jwt, tokens }: Opening): Options["login"] {
+  return async ({ device }) => {
+    if (!tokens)
+      return { jwt: jwt! };
+    const response = await fetch(`${tokens}/${device}`);
+    if (!response.ok)
+      throw new Error(`the backend has answered with ${response.status}`);
+    return { name: user, token: await response.text() };
+  };
+}
+
 /** Returns the commands of an open chat, and the function that closes it. */
-async function open(platform: Platform, fields: Commands["open"][0]): Promise<[Handlers, () => Promise<void>]> {
+async function open(platform: Platform, fields: Opening): Promise<[Handlers, () => Promise<void>]> {
   const store = await platform.openStore(fields.store);
-  const chat = platform.connect(fields.url, { user: fields.user, login: () => ({ jwt: fields.jwt }), store });
+  const options = { user: fields.user, login: loginOf(fields), store, maxBacklog: fields.max_backlog };
+  const chat = platform.connect(fields.url, options);
   const [app, views, list] = [new EventEmitter(), new Map<Conversation, View>(), new LiveList(chat)];
   const growing = new Growing(chat);
   const find = (to: string) => to.startsWith("@") ? chat.with(to) : chat.conversation(to);
   const rowsOf = (to: string) => getOrAdd(views, find(to), () => find(to).view()).get();
   const screens = new Map<string, Screen>();
-  const screenOf = ({ to, thread, at }: Commands["window"][0]) => getOrAdd(screens, `${find(to).id} ${thread}`,
-    () => new Screen(chat, find(to), { thread, at }, window => say({ window })));
+  const screenKey = (to: string, thread?: number) => `${find(to).id} ${thread}`;
+  const screenOf = ({ to, thread, at, size = 20 }: Commands["window"][0]) => getOrAdd(screens, screenKey(to, thread),
+    () => new Screen(chat, find(to), { thread, at, last: size }, window => say({ window })));
   const queue = <T>(id: number, stored: Promise<T>) => {
     stored.catch(ignore);
     return chat.saved().then(() => say({ id, queued: true })).then(() => stored);
   };
   let networks = 0;
+  let closeList: (() => void) | undefined;
   const stops = [
     chat.on("state", ({ name, code }) => say({ state: { name, code } })),
     chat.on("message", ({ conversation, seq, sender, text }) => say({ message: { conversation, seq, sender, text } })),
@@ -75,16 +89,25 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
       },
     }),
     () => growing.close(),
+    () => closeList?.(),
     () => screens.forEach(screen => screen.close()),
   ];
   const handlers: Handlers = {
-    send: ({ to, text, thread }, id) => queue(id, find(to).send({ text, thread })),
+    send: ({ to, ...draft }, id) => queue(id, find(to).send(draft)),
     send_file: ({ to, path, text }, id) => queue(id, find(to).sendFile(fileAt(path), { text })),
     edit: ({ to, seq, text }, id) => queue(id, find(to).edit(seq, text)),
-    react: ({ to, seq, reaction }, id) => queue(id, find(to).react(seq, reaction)),
+    recall: ({ to, seq }, id) => queue(id, find(to).recall(seq)),
+    react: ({ to, seq, reaction, on = true }, id) => queue(id, find(to)[on ? "react" : "unreact"](seq, reaction)),
+    vote: ({ to, seq, options }, id) => queue(id, find(to).vote(seq, options)),
     read: ({ to, seq }, id) => queue(id, find(to).read(seq)),
     cancel: async ({ key }) => ({ cancelled: await chat.cancel(key) }),
+    retry: ({ to }) => find(to).refused.forEach(({ key }) => chat.retry(key)),
+    outbox: () => ({ waiting: [...chat.outbox.entries.values()].filter(x => !x.refused).length }),
     window: fields => screenOf(fields).state(),
+    close_window({ to, thread }) {
+      screens.get(screenKey(to, thread))?.close();
+      screens.delete(screenKey(to, thread));
+    },
     async move({ where, ...fields }) {
       const { view } = screenOf(fields);
       await (where === "older" || where === "newer" ? view[where]() : view.jump(where === "end" ? undefined : where));
@@ -100,14 +123,18 @@ async function open(platform: Platform, fields: Commands["open"][0]): Promise<[H
     refused: ({ to }) => ({ messages: find(to).refused.map(x => ({ text: x.fields.text, code: x.refused!.code })) }),
     discard: ({ to }) => find(to).refused.forEach(({ key }) => chat.drop(key)),
     view: ({ to }) => ({ messages: [...rowsOf(to)] }),
-    list() {
-      stops.push(list.subscribe(ignore));
+    async list({ all }) {
+      closeList ??= list.subscribe(ignore);
+      while (all && await list.more(256));
       const { conversations } = list.get();
       return {
-        conversations: conversations.map(row => ({
-          conversation: row.id, title: stateOf(chat).people.titleOf(row), unread: row.unread,
-          mentions: row.info!.mentions, last: row.latest,
-        })),
+        conversations: conversations.map(row => {
+          const { mentions, read, pinned, unread_from, last_seq } = row.info!;
+          return {
+            conversation: row.id, title: stateOf(chat).people.titleOf(row), unread: row.unread, last: row.latest,
+            mentions, read, pinned, unread_from, last_seq,
+          };
+        }),
       };
     },
     async can({ to }) {

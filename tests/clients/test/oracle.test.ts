@@ -1,0 +1,3 @@
+import { testHistories } from "../oracle/histories.js";
+
+testHistories("javascript", [1], 150);
