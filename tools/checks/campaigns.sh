@@ -16,6 +16,7 @@ lives=5000   # Of each kind, in a simulation.
 rounds=20    # With real processes.
 cuts=1000    # Of the libraries' connections.
 kills=20     # Of the leading node, while a webhook is told.
+histories=20 # Of a phone, for each library with a cache.
 schedules=200 # Of sealed conversations, on a model of the node.
 groups=20    # That the implementations of MLS share.
 exports=200  # Mutated ones, for each converter.
@@ -112,6 +113,8 @@ sdks() {
   tools/sdk/kotlin/android/test.sh
   echo "campaign: all scenarios for $libraries,cpp"
   PARLEY_LONG=yes tests/clients/run.sh $libraries,cpp
+  echo "campaign: $histories histories for each library with a cache, from seed $PARLEY_FIRST_SEED on"
+  PARLEY_SEEDS=$histories tests/clients/run.sh javascript,kotlin,dart,swift oracle
   echo "campaign: $cuts cuts for $libraries in one room"
   PARLEY_CUTS=$cuts tests/clients/run.sh $libraries trial
   echo "campaign: fresh installations of the last commit"

@@ -32,16 +32,20 @@ function send(turn: Turn, more: Partial<Draft> = {}): Promise<unknown> {
     : request(turn, "POST", `conversations/${to}/messages`, draft);
 }
 
-/** Runs `action` for one of the last messages that the author sees, or now and then for an older one. */
+/** Runs `action` for a message that the author sees, mostly a recent one. If none fits, it tries the rooms. */
 function withMessage(action: (turn: Turn, seq: number) => Promise<unknown>,
   fits: (message: ApiRecord, turn: Turn) => unknown = () => true): Step["run"] {
   return async turn => {
-    const { world, conversation, author, dice } = turn;
-    const records = await world.records(conversation);
-    const visible = author === world.ada ? records : await world.records(conversation, author);
-    const messages = visible.filter(x => x.type === "message" && fits(x, turn));
-    const seq = dice.pick(dice.oneIn(5) ? messages : messages.slice(-4))?.seq;
-    return seq ? `on ${seq}: ${String(await action(turn, seq))}` : "no message fits";
+    const { world, author, dice } = turn;
+    for (const conversation of new Set([turn.conversation, ...world.conversations.filter(x => !x.peer)])) {
+      const records = await world.records(conversation);
+      const visible = author === world.ada ? records : await world.records(conversation, author);
+      const messages = visible.filter(x => x.type === "message" && fits(x, turn));
+      const seq = dice.pick(dice.oneIn(5) ? messages : messages.slice(-4))?.seq;
+      if (seq)
+        return `on ${conversation.label} ${seq}: ${String(await action({ ...turn, conversation }, seq))}`;
+    }
+    return "no message fits";
   };
 }
 

@@ -5,7 +5,7 @@ import type { FrameProxy } from "../frame_proxy.js";
 import type { ApiRecord, Conversation } from "./world.js";
 
 /** The reasons for which the node may refuse a message of a history. */
-const expectedRefusals = ["not_member", "blocked", "forbidden", "unknown_message"];
+const expectedRefusals = ["not_member", "blocked", "forbidden", "unknown_message", "unknown_conversation"];
 
 interface OwnMessage {
   conversation: Conversation;

@@ -1,9 +1,12 @@
 import type { Scenario } from "../scenario.js";
 import { cache } from "./cache.js";
+import { catchUp } from "./catch_up.js";
 import { comingBack } from "./coming_back.js";
 import { device } from "./device.js";
 import { growing } from "./growing.js";
+import { identity } from "./identity.js";
 import { life } from "./life.js";
+import { olderNode } from "./older_node.js";
 import { outbox } from "./outbox.js";
 import { policy } from "./policy.js";
 import { receiving } from "./receiving.js";
@@ -15,5 +18,5 @@ import { windows } from "./windows.js";
 
 export const scenarios: Scenario[] = [
   ...sending, ...sealed, ...receiving, ...restores, ...views, ...policy, ...disappearing, ...growing, ...comingBack,
-  ...device, ...cache, ...outbox, ...windows, ...life,
+  ...device, ...identity, ...cache, ...catchUp, ...olderNode, ...outbox, ...windows, ...life,
 ];

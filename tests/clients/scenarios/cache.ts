@@ -3,32 +3,12 @@ import assert from "node:assert/strict";
 import { becomes, until } from "../../../web/test/wait.js";
 import { addressOf, allStored, textsOf, type Client } from "../client.js";
 import type { Window } from "../protocol.js";
-import { createRoom, expire, numbered, write, type Scenario, type Stage } from "../scenario.js";
+import { createRoom, expire, numbered, write, type Scenario } from "../scenario.js";
+import { catchesUp, roomWithPins } from "./cached.js";
 
 const lastTexts = async (ada: Client) => (await ada.list()).map(x => x.last?.text || undefined);
+const poll = { options: ["a", "b"] };
 const lastName = ({ messages }: Window) => messages.at(-1)?.name;
-
-/** Makes a room with the messages "stays" and "needle". Both are pinned, and ada has seen that. */
-async function roomWithPins({ ada, bob }: Stage) {
-  const room = await createRoom(bob, [ada]);
-  const { seq } = await write(bob, room, "stays", "needle");
-  await ada.shows(room, "stays", "needle");
-  for (const pinned of [seq - 1, seq])
-    await bob.http("PUT", `rooms/${room}/pins/${pinned}`);
-  await ada.sees(room, x => x.pins, ["stays", "needle"]);
-  return { room, needle: `conversations/${room}/messages/${seq}` };
-}
-
-/** Runs `action`, and waits until the library has the answer to its first request for the list after that. */
-async function catchesUp({ ada, proxy }: Stage, action: () => unknown): Promise<void> {
-  const { link } = proxy.log.at(-1)!;
-  await action();
-  await proxy.seen("< conversations", 1, x => x.link > link && x.value.cursor);
-  for (let frames = 0; frames < proxy.log.length;) { // It may go on to read what has changed.
-    frames = proxy.log.length + 2;
-    await ada.roundTrip();
-  }
-}
 
 export const cache: Scenario[] = [{
   rule: "K1", claim: "a start on a dead network shows list, messages, pins, names, receipts and permissions",
@@ -78,59 +58,14 @@ export const cache: Scenario[] = [{
     await ada.shows(to, ...numbered(31, 230));
   },
 }, {
-  rule: "K3", claim: "a message that another device has hidden meanwhile leaves the cache, and the others stay",
-  needs: "cache",
-  async run(stage) {
-    const { ada } = stage;
-    const { room, needle } = await roomWithPins(stage);
-    assert.deepEqual(await ada.closeAndFind("needle"), ["needle"]);
-    await ada.user.http("DELETE", `${needle}?for=me`);
-    await catchesUp(stage, () => ada.open());
-    await stage.proxy.seen("< history", 2, x => x.link > 1); // The last page, and the pins.
-    await ada.roundTrip();
-    assert.deepEqual(await ada.closeAndFind("needle"), []);
+  rule: "K2", claim: "reactions take no place in the cache", needs: "cache",
+  async run({ ada, proxy, bob }) {
+    const { conversation: to, seq } = await write(bob, ada, "1", "2");
+    for (let i = 0; i <= 210; ++i)
+      await bob.http(i % 2 ? "DELETE" : "PUT", `conversations/${to}/messages/${seq}/reactions?reaction=yes`);
+    await proxy.seen("> ack", 1, x => x.value.cursors!.some(y => y.seq === seq + 211));
     await ada.reopenOffline();
-    await ada.sees(room, x => [textsOf(x), x.pins], [["stays"], ["stays"]]);
-  },
-}, {
-  rule: "K3", claim: "the words and the name of a user who was erased meanwhile leave the cache", needs: "cache",
-  ownNode: true,
-  async run(stage) {
-    const { ada, bob, node } = stage;
-    await bob.http("PATCH", "me", { display_name: "Bob Gone" });
-    const room = await createRoom(ada.user, [bob]);
-    await write(bob, room, "needle");
-    await ada.sees(room, x => [textsOf(x), lastName(x)], [["needle"], "Bob Gone"]);
-    await ada.call("close", {});
-    await node.parleyctl("erase", "user", bob.name, "--yes");
-    await catchesUp(stage, () => ada.open());
-    assert.deepEqual(await ada.closeAndFind("needle", "Bob Gone"), []);
-  },
-}, {
-  rule: "K3", claim: "no messages stay of a room that the user has left meanwhile", needs: "cache",
-  async run(stage) {
-    const { ada } = stage;
-    const { room } = await roomWithPins(stage);
-    await ada.call("close", {});
-    await ada.user.http("DELETE", `rooms/${room}/members/me`);
-    await catchesUp(stage, () => ada.open());
-    await ada.shows(room, "stays", "needle");
-    assert.deepEqual(await ada.closeAndFind("needle"), []);
-  },
-}, {
-  rule: "K3", claim: "a start without changes asks once, and reads no history", needs: "cache",
-  async run(stage) {
-    const { ada, proxy, bob } = stage;
-    for (const text of numbered(1, 3))
-      await write(bob, await createRoom(bob, [ada]), text);
-    await until(() => ada.received[2]);
-    await catchesUp(stage, () => ada.reopen());
-    await catchesUp(stage, () => ada.reopen());
-    const { link, value } = proxy.frames("> conversations").at(-1)!;
-    assert.ok(value.changed_since);
-    assert.deepEqual(proxy.log.filter(x => x.link === link && /^> (conversations|history|members)$/.test(x.kind))
-      .map(x => x.kind), ["> conversations"]);
-    assert.deepEqual(proxy.requests, []);
+    await ada.sees(to, x => x.messages.map(y => [y.text, y.reactions?.yes]), [["1", undefined], ["2", 1]]);
   },
 }, {
   rule: "K4", claim: "a recall erases a message and its edit from view, pins and disk", needs: "cache",
@@ -203,21 +138,29 @@ export const cache: Scenario[] = [{
     assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
   },
 }, {
-  rule: "K6", claim: "after a restore, waiting revisions do not change the message that has their seq now",
+  rule: "K6", claim: "after a restore, stored revisions, votes and replies hit no other message, even if retried",
   needs: "cache", ownNode: true,
   async run({ ada, bob, node }) {
     await node.backUp();
     const { conversation: to, seq } = await ada.send(bob, "lost");
+    await ada.call("send", { to, text: "lost poll", poll });
+    await ada.shows(to, "lost", "lost poll");
     await ada.goOffline();
     await ada.enqueue("edit", { to, seq, text: "edited" });
     await ada.enqueue("react", { to, seq, reaction: "yes" });
+    await ada.enqueue("vote", { to, seq: seq + 1, options: [0] });
+    await ada.enqueue("send", { to, text: "reply", thread: seq });
     await ada.reopen();
     await node.restore();
     await write(ada.user, bob, "from the tablet");
+    await bob.http("POST", `conversations/${to}/messages`, { text: "another poll", poll });
     await ada.goOnline();
     await ada.send(bob, "last");
-    assert.deepEqual(await bob.textsWith(ada), ["from the tablet", "last"]);
-    await becomes(async () => (await ada.call("refused", { to })).messages.map(x => x.code), ["restored", "restored"]);
+    const codes = async () => (await ada.call("refused", { to })).messages.map(x => x.code);
+    await becomes(codes, Array(4).fill("restored"));
+    await ada.call("retry", { to }).catch(() => undefined);
+    await ada.send(bob, "after a retry");
+    assert.deepEqual(await bob.textsWith(ada), ["from the tablet", "another poll", "last", "after a retry"]);
   },
 }, {
   rule: "K7", claim: "a logout leaves nothing of cache and outbox on the disk", needs: "cache",

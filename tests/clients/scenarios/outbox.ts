@@ -4,8 +4,8 @@ import { randomBytes } from "node:crypto";
 import type { Said } from "../../../web/client/src/index.js";
 import { becomes } from "../../../web/test/wait.js";
 import { allStored, type Client } from "../client.js";
-import type { Window } from "../protocol.js";
-import { createRoom, refusal, write, type Scenario, type Stage } from "../scenario.js";
+import type { Place, Window } from "../protocol.js";
+import { createRoom, numbered, refusal, write, type Scenario, type Stage } from "../scenario.js";
 
 /** Makes a direct chat with ada's message "own" at seq 1, and bob's "theirs" at 2. Her window shows both. */
 async function chatOfTwo({ ada, bob }: Stage): Promise<string> {
@@ -48,6 +48,42 @@ export const outbox: Scenario[] = [{
     proxy.down = false;
     await assert.rejects(file.done, { code: /^(sealed_only|no_keys)$/ });
     assert.deepEqual(proxy.requests, []);
+  },
+}, {
+  rule: "O1", claim: "a vote shows at once, survives a kill, and leaves in its order", needs: "outbox",
+  async run({ ada, proxy, bob }) {
+    const { conversation: to, seq } = await bob.http<Place>("POST", `conversations/@${ada.name}/messages`,
+      { text: "tea?", poll: { options: ["yes", "no"] } });
+    const tallyOf = ({ messages }: Window) => [messages[0]?.tally?.counts, messages[0]?.tally?.chosen];
+    await ada.shows(to, "tea?");
+    await ada.gets("tea?");
+    await ada.reopenOffline();
+    await ada.shows(to, "tea?");
+    await ada.enqueue("vote", { to, seq, options: [0] });
+    await ada.enqueue("vote", { to, seq, options: [1] });
+    await ada.queue(to, "voted");
+    await ada.sees(to, tallyOf, [[0, 1], [1]]);
+    await ada.kill();
+    await ada.open();
+    await ada.sees(to, tallyOf, [[0, 1], [1]]);
+    proxy.down = false;
+    await becomes(async () => (await bob.textsWith(ada)).at(-1), "voted");
+    await becomes(() => ada.call("outbox", {}), { waiting: 0 });
+    const stored = await bob.history(to);
+    assert.deepEqual([(stored[0] as Said).tally?.counts, stored.at(-1)?.text], [[0, 1], "voted"]);
+    await ada.sees(to, tallyOf, [[0, 1], [1]]);
+  },
+}, {
+  rule: "O2", claim: "the list shows a waiting edit and a waiting recall", needs: "outbox",
+  async run({ ada, bob }) {
+    const lastTexts = async () => (await ada.list()).map(x => x.last?.text);
+    const { conversation: to, seq } = await ada.send(bob, "own");
+    await becomes(lastTexts, ["own"]);
+    await ada.goOffline();
+    await ada.enqueue("edit", { to, seq, text: "edited" });
+    await becomes(lastTexts, ["edited"]);
+    await ada.enqueue("recall", { to, seq });
+    await becomes(async () => (await lastTexts()).map(Boolean), [false]);
   },
 }, {
   rule: "O2", claim: "a read mark shows at once, survives a kill, and reaches the node", needs: "outbox",
@@ -204,5 +240,60 @@ export const outbox: Scenario[] = [{
     await becomes(codes, []);
     await ada.shows(to, "own", "theirs");
     assert.deepEqual(await ada.closeAndFind("the bytes of plan.txt"), []);
+  },
+}, {
+  rule: "O6", claim: "a refused file, text and edit can be retried, also after a restart", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const to = await chatOfTwo(stage);
+    const codes = async () => (await ada.call("refused", { to })).messages.map(x => x.code);
+    await ada.goOffline();
+    await ada.queueFile(to, "plan.txt");
+    await ada.queue(to, "text");
+    await ada.enqueue("edit", { to, seq: 1, text: "edited" });
+    await ada.reopen();
+    const stops = (["> send", "> revise"] as const).map(kind => proxy.intercept(kind, frame => {
+      frame.answer("error", refusal("muted"));
+      return true;
+    }));
+    proxy.down = false;
+    await becomes(codes, ["muted", "muted", "muted"]);
+    stops.forEach(stop => stop());
+    await ada.reopen();
+    await becomes(codes, ["muted", "muted", "muted"]);
+    await ada.call("retry", { to });
+    await becomes(() => storedIn(stage, to), ["plan.txt", "text", "edited"]);
+    await becomes(codes, []);
+    await ada.shows(to, "edited", "theirs", "plan.txt", "text");
+  },
+}, {
+  rule: "O7", claim: "a message, an edit and a reaction that have waited leave later messages unread", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    const to = await chatOfTwo(stage);
+    await ada.gets("theirs");
+    await ada.goOffline();
+    await ada.queue(to, "boarding");
+    await ada.enqueue("edit", { to, seq: 1, text: "edited" });
+    await ada.enqueue("react", { to, seq: 2, reaction: "yes" });
+    await ada.kill();
+    await write(bob, to, "unseen", "unseen too");
+    proxy.down = false;
+    await ada.open();
+    await becomes(() => storedIn(stage, to), ["unseen", "unseen too", "boarding", "edited", "yes"]);
+    await becomes(() => unreadOnNode(ada), 2);
+    await becomes(async () => (await ada.list()).map(x => [x.unread, x.last?.text]), [[2, "boarding"]]);
+    await ada.gets("theirs", "unseen", "unseen too");
+    await ada.send(to, "landed");
+    await becomes(() => unreadOnNode(ada), 0);
+  },
+}, {
+  rule: "O8", claim: "the outbox refuses the entry after 10,000", needs: "outbox", slow: true,
+  async run({ ada, bob }) {
+    await ada.goOffline();
+    for (let first = 0; first < 10_000; first += 500)
+      await ada.queue(bob, ...numbered(first, first + 499));
+    await assert.rejects(ada.send(bob, "one more"), { code: "outbox_full" });
+    assert.deepEqual(await ada.call("outbox", {}), { waiting: 10_000 });
   },
 }];

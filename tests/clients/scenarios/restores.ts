@@ -1,8 +1,35 @@
 import assert from "node:assert/strict";
 
-import { becomes } from "../../../web/test/wait.js";
+import { startJwtNode, User } from "../../../web/test/users.js";
+import { becomes, eventually } from "../../../web/test/wait.js";
+import type { Call } from "../adapter.js";
 import { allStored } from "../client.js";
-import { createRoom, refusal, write, type Scenario } from "../scenario.js";
+import { createRoom, refusal, write, type Scenario, type Stage } from "../scenario.js";
+
+/** ada writes a message and goes offline. She queues each kind of entry that names its seq, and then a plain text. */
+async function queueAboutLostMessage({ ada, bob }: Stage): Promise<Call<object>[]> {
+  const { conversation: to, seq } = await ada.send(bob, "lost");
+  await ada.goOffline();
+  const calls = [
+    await ada.enqueue("edit", { to, seq, text: "edited" }),
+    await ada.enqueue("react", { to, seq, reaction: "yes" }),
+    await ada.enqueue("send", { to, text: "quote", reply_to: seq }),
+    await ada.enqueue("send", { to, text: "reply", thread: seq }),
+    await ada.enqueue("recall", { to, seq }),
+  ];
+  await ada.queue(bob, "plain");
+  return calls;
+}
+
+/** Another message of ada takes the lost one's seq, before her device returns. */
+async function hitsNothing({ ada }: Stage, calls: Call<object>[], tablet: User, bob: User, ...earlier: string[]) {
+  await write(tablet, bob, "from the tablet");
+  await ada.goOnline();
+  await eventually(async () => assert.ok((await bob.textsWith(ada)).includes("plain")));
+  assert.deepEqual(await bob.textsWith(ada), [...earlier, "from the tablet", "plain"]);
+  for (const call of calls) // The C++ library has only the node's codes.
+    await assert.rejects(call.done, { code: /^(restored|unknown_message)$/ });
+}
 
 export const restores: Scenario[] = [{
   rule: "R14", claim: "after a restore the messages with used numbers arrive, and the outbox leaves once",
@@ -57,6 +84,61 @@ export const restores: Scenario[] = [{
     await node.restore();
     await write(bob, ada, "new");
     await becomes(shown, [["kept", "new"], [[2, "new"]]]);
+  },
+}, {
+  rule: "R14", claim: "after a restore, no waiting edit, recall, reaction or reply hits another message", ownNode: true,
+  async run(stage) {
+    const { ada, bob, node } = stage;
+    await node.backUp();
+    const waiting = await queueAboutLostMessage(stage);
+    await node.restore();
+    await hitsNothing(stage, waiting, ada.user, bob);
+  },
+}, {
+  rule: "R14", claim: "an account that was created again counts as restored",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await write(bob, ada, "old");
+    await ada.gets("old");
+    const waiting = await queueAboutLostMessage(stage);
+    const other = await startJwtNode(); // With the first one's name, it is like that one after a tenant's deletion.
+    try {
+      const { deployment } = (await proxy.seen("< welcome")).value;
+      proxy.rewrite("< welcome", welcome => welcome.deployment = deployment);
+      proxy.port = other.port;
+      const [newAda, newBob] = await Promise.all([User.create(other, ada.name), User.create(other, bob.name)]);
+      await write(newBob, ada, "new");
+      await hitsNothing(stage, waiting, newAda, newBob, "new");
+      await ada.gets("old", "new", "from the tablet");
+    } finally {
+      await other.remove();
+    }
+  },
+}, {
+  rule: "R14", claim: "a device whose tenant was deleted and created again starts afresh", needs: "store",
+  ownNode: true,
+  async run({ another, addBackend }) {
+    const [phone, tenant] = [await another(), "north"];
+    const { backend, tokens } = await addBackend(phone);
+    const createUsers = () => Promise.all(["id:1", "id:2"].map(id => backend.putUser(id, {}, { tenant })));
+    const say = (text: string) => backend.sendMessage("id:1", { text }, { tenant, as: "id:2" });
+    tokens.issue = device => backend.issueToken("id:1", { device }, { tenant });
+    phone.opening.user = (await createUsers())[0]!.name;
+    await phone.open();
+    await phone.online();
+    await say("old 1");
+    const { conversation } = await say("old 2");
+    await phone.gets("old 1", "old 2");
+    await phone.goOffline();
+    await backend.deleteTenant(tenant);
+    await eventually(() => assert.rejects(backend.getTenant(tenant), { status: 404 }));
+    await createUsers();
+    await say("new 1");
+    await phone.goOnline();
+    await say("new 2");
+    await phone.gets("old 1", "old 2", "new 1", "new 2");
+    await becomes(async () => (await phone.view(conversation)).map(x => x.text), ["new 1", "new 2"]);
+    assert.deepEqual(await phone.closeAndFind("old 1", "old 2"), []);
   },
 }, {
   rule: "R14", claim: "an older node, which names no incarnation and refuses that field, counts as the original",

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 
 import { becomes } from "../../../web/test/wait.js";
 import type { Client } from "../client.js";
-import { expire, write, type Scenario } from "../scenario.js";
+import { expire, numbered, write, type Scenario } from "../scenario.js";
 
 const textsIn = async (ada: Client, to: string) => (await ada.view(to)).flatMap(x => x.text || []);
 
@@ -21,6 +21,18 @@ export const views: Scenario[] = [{
     await ada.user.http("PUT", `${messages}/3/reactions?reaction=yes`);
     await becomes(async () => (await ada.view(conversation)).map(x => [x.seq, x.type, x.text || "", x.reactions ?? {}]),
       [[1, "message", "edited", {}], [2, "tombstone", "", {}], [3, "message", "c", { yes: 2 }]]);
+  },
+}, {
+  rule: "V1", claim: "a new device knows the user's own reaction, however old its record is", needs: "windows",
+  async run({ ada, bob, another }) {
+    const { conversation: to, seq } = await write(bob, ada, "liked", ...numbered(1, 30));
+    await ada.user.http("PUT", `conversations/${to}/messages/1/reactions?reaction=yes`);
+    await write(bob, ada, ...numbered(seq, 60));
+    const phone = await another();
+    await phone.open();
+    await phone.online();
+    await phone.call("window", { to, at: 1 });
+    await phone.sees(to, x => [x.messages[0]?.text, x.messages[0]?.reacted], ["liked", ["yes"]]);
   },
 }, {
   rule: "V2", claim: "the list counts messages and no edits, until the user writes", needs: "views",
@@ -62,6 +74,19 @@ export const views: Scenario[] = [{
     await becomes(lastTexts, ["theirs"]);
     await Promise.all([ada.send(bob, "own"), ada.send(bob, "own again")]);
     await becomes(lastTexts, ["own again"]);
+  },
+}, {
+  rule: "V3", claim: "an old and a new device show the last message that is left, and no reaction", needs: "cache",
+  async run({ ada, bob, another }) {
+    const { conversation, seq } = await write(bob, ada, "stays", "recalled");
+    const lastTexts = async (client: Client) => (await client.list()).map(x => x.last?.text);
+    await becomes(() => lastTexts(ada), ["recalled"]);
+    await bob.http("DELETE", `conversations/${conversation}/messages/${seq}`);
+    await bob.http("PUT", `conversations/${conversation}/messages/1/reactions?reaction=yes`);
+    const phone = await another();
+    await phone.open();
+    for (const client of [ada, phone])
+      await becomes(() => lastTexts(client), ["stays"]);
   },
 }];
 

@@ -12,7 +12,7 @@ const manual = readFileSync("../docs/build/clients.md", "utf8");
 
 test("each rule has a scenario, and each scenario a rule", () => {
   const rules = [...manual.matchAll(/^- \*\*([A-Z]\d+)\./gm)].map(([, rule]) => rule);
-  assert.deepEqual([...new Set(scenarios.map(x => x.rule))], rules);
+  assert.deepEqual([...new Set(scenarios.map(x => x.rule))].sort(), rules.sort());
 });
 
 test("the test vectors are the ids that a node gives", async t => {

@@ -54,10 +54,8 @@ public:
   void run(int id, const std::string& command, const json& x) {
     auto to = x.value("to", "");
     auto is_name = to.starts_with('@');
-    if (command == "send") {
-      auto text = x.at("text").get<std::string>();
-      auto sending = is_name ? self_.send_to(to.substr(1), {{}, text})
-                             : self_.send(conversation_of(to), {{}, text});
+    if (command == "send" || command == "edit" || command == "recall" || command == "react") {
+      auto sending = enqueue(command, to, x);
       if (sending.code != ec::none)
         return fail(id, wire::make_error(sending.code));
       sends_[{sending.conversation, sending.counter}] = id;
@@ -91,6 +89,22 @@ private:
   conversation_id conversation_of(const std::string& to) const {
     return to.starts_with('@') ? direct_conversation(user_, user_of(to.substr(1)))
                                : parse_hex<conversation_id>(to).value();
+  }
+
+  client::sending enqueue(const std::string& command, const std::string& to, const json& x) {
+    auto text = x.value("text", "");
+    wire::content content{{}, text};
+    if (command == "edit")
+      return self_.edit(conversation_of(to), x.at("seq"), content);
+    if (command == "recall")
+      return self_.recall(conversation_of(to), x.at("seq"));
+    if (command == "react")
+      return self_.react(conversation_of(to), x.at("seq"), x.value("reaction", ""));
+    if (x.contains("reply_to") || x.contains("thread"))
+      content.extra = std::make_shared<wire::content_extra>(wire::content_extra{
+        .reply_to = x.value("reply_to", seq_t{}), .thread = x.value("thread", seq_t{})});
+    return to.starts_with('@') ? self_.send_to(to.substr(1), content)
+                               : self_.send(conversation_of(to), content);
   }
 
   /// The library's requests have types, so the adapter knows only those that scenarios send.

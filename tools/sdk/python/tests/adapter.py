@@ -8,8 +8,10 @@ import sys
 from collections.abc import AsyncIterator
 from typing import Any
 
-from parley_chat import Chat, ClosedError, Jwt, Live, ParleyError, Refused, State, connect
-from parley_chat.models import ContentMessage
+import httpx
+
+from parley_chat import Chat, ClosedError, Jwt, Live, ParleyError, Refused, State, Token, connect
+from parley_chat.models import ContentMessage, SendMessageBody, Sent
 
 Json = dict[str, Any]
 FEATURES = ["store", "views", "grow", "growing", "background", "stall", "surrogates", "can"]
@@ -32,8 +34,13 @@ class Adapter:
         self.is_open = True
 
     async def open(self, x: Json) -> None:
+        async def fetch_token(device: str) -> Token:
+            async with httpx.AsyncClient(trust_env=False) as client:
+                return Token((await client.get(f"{x['tokens']}/{device}")).raise_for_status().text)
+
+        login = fetch_token if "tokens" in x else Jwt(x["jwt"])
         self.chat = await self.stack.enter_async_context(
-            connect(x["url"], x["user"], Jwt(x["jwt"]), store=x["store"], on_state=self.show))
+            connect(x["url"], x["user"], login, store=x["store"], on_state=self.show))
         self.tasks.add(asyncio.create_task(self.listen()))
 
     async def close(self) -> None:
@@ -65,6 +72,20 @@ class Adapter:
                                self.chat.view(to) if name == "view" else self.chat.growing(to))
         return (await self.lives[key].loaded()).items
 
+    async def enqueue(self, name: str, x: Json) -> asyncio.Future[Sent]:
+        """Only a message can be awaited until the store has it. A revision is just begun."""
+        chat, to = self.chat, x["to"]
+        if name == "send":
+            more = {key: x[key] for key in ("reply_to", "thread") if key in x}
+            return await chat.enqueue(
+                to, SendMessageBody(text=x["text"], **more) if more else x["text"])
+        outcome = asyncio.ensure_future(
+            chat.edit(to, x["seq"], x["text"]) if name == "edit" else
+            chat.recall(to, x["seq"]) if name == "recall" else
+            chat.react(to, x["seq"], x["reaction"]))
+        await asyncio.sleep(0)
+        return outcome
+
     def refused_in(self, to: str) -> list[Refused]:
         return [x for x in self.chat.refused if x.conversation == self.chat.id_of(to)]
 
@@ -77,8 +98,8 @@ class Adapter:
             case "logout":
                 await self.chat.logout()
                 await self.close()
-            case "send":
-                outcome = await self.chat.enqueue(x["to"], x["text"])
+            case "send" | "edit" | "recall" | "react":
+                outcome = await self.enqueue(name, x)
                 write(id=number, queued=True)
                 try:
                     return (await outcome).model_dump()

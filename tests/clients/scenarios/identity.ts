@@ -1,0 +1,87 @@
+import assert from "node:assert/strict";
+
+import { User } from "../../../web/test/users.js";
+import { becomes } from "../../../web/test/wait.js";
+import { logOutElsewhere, write, type Scenario } from "../scenario.js";
+import { catchesUp, roomWithPins } from "./cached.js";
+
+export const identity: Scenario[] = [{
+  rule: "D5", claim: "the store of another user is refused, and stays whole", needs: "store",
+  async run({ ada, proxy, bob, node }) {
+    const eve = await User.create(node);
+    await ada.goOffline();
+    await ada.queue(bob, "by ada");
+    await ada.call("close", {});
+    proxy.down = false;
+    ada.opening = { user: eve.name, jwt: eve.jwt };
+    await ada.open().catch(() => undefined);
+    await becomes(() => ada.storeFailed, true);
+    ada.opening = {};
+    await ada.reopen();
+    await becomes(() => bob.textsWith(ada), ["by ada"]);
+    assert.deepEqual(proxy.frames("> login").filter(x => x.value.name === eve.name), []);
+  },
+}, {
+  rule: "C3", claim: "a short token that a logout has ended on its way is replaced", needs: "store",
+  async run({ bob, another, addBackend }) {
+    const phone = await another();
+    const { tokens } = await addBackend(phone);
+    const { issue } = tokens;
+    tokens.issue = async device => {
+      tokens.issue = issue;
+      const token = await issue(device);
+      await logOutElsewhere(phone.user);
+      return token;
+    };
+    await phone.open();
+    await phone.send(bob, "logged in");
+  },
+}, {
+  rule: "C3", claim: "a backend whose tokens are all wrong is not asked for ever", needs: "store",
+  async run({ another, addBackend }) {
+    const phone = await another();
+    (await addBackend(phone)).tokens.issue = () => Promise.resolve({ token: "ab".repeat(32) });
+    await phone.open();
+    await becomes(() => [phone.state?.name, phone.state?.code], ["refused", "wrong_credentials"]);
+  },
+}, {
+  rule: "C3", claim: "a logout on another device costs neither the chat nor a message", needs: "store",
+  shortTokens: true,
+  async run({ ada, bob }) {
+    await write(bob, ada, "1");
+    await ada.gets("1");
+    await logOutElsewhere(ada.user);
+    await ada.reconnects();
+    await write(bob, ada, "2");
+    await ada.gets("1", "2");
+    assert.ok(!ada.lines.some(x => x.state?.name === "refused"));
+  },
+}, {
+  rule: "K7", claim: "a logout on another device leaves the cache", needs: "cache", shortTokens: true,
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const { room } = await roomWithPins(stage);
+    await ada.call("close_window", { to: room });
+    await ada.goOffline();
+    await logOutElsewhere(ada.user);
+    proxy.hold("> history");
+    await catchesUp(stage, () => ada.goOnline());
+    await ada.reopenOffline();
+    await ada.shows(room, "stays", "needle");
+  },
+}, {
+  rule: "K7", claim: "a device with short tokens that was revoked after a logout elsewhere drops its cache",
+  needs: "cache", shortTokens: true,
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const { room } = await roomWithPins(stage);
+    await ada.call("close_window", { to: room });
+    await ada.goOffline();
+    await logOutElsewhere(ada.user);
+    await ada.user.revokeDevices();
+    proxy.hold("> history");
+    proxy.hold("> conversations");
+    await ada.goOnline();
+    assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
+  },
+}];

@@ -1,0 +1,74 @@
+import assert from "node:assert/strict";
+
+import { becomes } from "../../../web/test/wait.js";
+import { textsOf } from "../client.js";
+import type { FrameProxy } from "../frame_proxy.js";
+import { refusal, write, type Scenario } from "../scenario.js";
+
+const newRequestFields = {
+  "> login": ["row_updates", "max_backlog"], "> conversations": ["previews", "current"], "> history": ["folded"],
+  "> send": ["unseen_from"], "> revise": ["unseen_from"],
+};
+
+function remove(value: object, ...fields: string[]): void {
+  fields.forEach(field => Reflect.deleteProperty(value, field));
+}
+
+/** Makes the node look like release 0.4.0, which lacks `exact_list` and rejects unknown fields. */
+function downgrade(proxy: FrameProxy): void {
+  const rowFields = ["preview", "revised_seqs", "kept_from"];
+  proxy.rewrite("< welcome", welcome => welcome.features = welcome.features.filter(x => x !== "exact_list"));
+  proxy.rewrite("< session", session => remove(session, "account_created", "device_created"));
+  proxy.rewrite("< error", error => remove(error, "still_logged_in"));
+  proxy.rewrite("< conversation", row => remove(row, ...rowFields));
+  proxy.rewrite("< conversations", page => page.conversations.forEach(row => remove(row, ...rowFields)));
+  for (const [kind, fields] of Object.entries(newRequestFields))
+    proxy.intercept(kind as keyof typeof newRequestFields, frame => {
+      const isUnknown = fields.some(field => field in frame.value);
+      if (isUnknown)
+        frame.answer("error", refusal("malformed"));
+      return isUnknown;
+    });
+}
+
+export const olderNode: Scenario[] = [{
+  rule: "V6", claim: "list, view and outbox work with a node that lacks `exact_list`, also after one that had it",
+  needs: "cache",
+  async run({ ada, proxy, bob }) {
+    const rows = async () => (await ada.list()).map(x => [x.unread, x.last?.text]);
+    const { conversation: to } = await write(bob, ada, "1");
+    const messages = `conversations/${to}/messages`;
+    await becomes(rows, [[1, "1"]]);
+    await ada.goOffline();
+    await ada.queue(to, "own");
+    await ada.enqueue("react", { to, seq: 1, reaction: "yes" });
+    downgrade(proxy);
+    ada.opening.max_backlog = 10;
+    await ada.reopen();
+    await ada.goOnline();
+    await becomes(rows, [[0, "own"]]);
+    await becomes(() => ada.call("outbox", {}), { waiting: 0 });
+    const { seq } = await write(bob, to, "needle", "last");
+    await becomes(rows, [[2, "last"]]);
+    await bob.http("DELETE", `${messages}/${seq - 1}`);
+    await bob.http("PUT", `${messages}/1/reactions?reaction=yes`);
+    await becomes(rows, [[1, "last"]]);
+    await bob.http("PATCH", `${messages}/${seq}`, { text: "edited" });
+    await becomes(rows, [[1, "edited"]]);
+    await ada.sees(to, x => [textsOf(x), x.messages[0]?.reactions], [["1", "own", "edited"], { yes: 2 }]);
+    await ada.user.http("PUT", `conversations/${to}/read`, { seq });
+    await becomes(rows, [[0, "edited"]]);
+    assert.deepEqual(await ada.closeAndFind("needle"), []);
+  },
+}, {
+  rule: "V6", claim: "a row that the device lacks, or that has a gap, is read again", needs: "cache",
+  async run({ ada, proxy, bob }) {
+    const rows = async () => (await ada.list()).map(x => [x.unread, x.last?.text]);
+    await becomes(rows, []);
+    await write(bob, ada, "1");
+    await becomes(rows, [[1, "1"]]);
+    proxy.hold("< message", x => x.seq === 2);
+    await write(bob, ada, "2", "3");
+    await becomes(rows, [[3, "3"]]);
+  },
+}];
