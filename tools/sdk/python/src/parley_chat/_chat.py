@@ -61,8 +61,9 @@ async def connect(url: str, user: str, login: Login, *, store: Path | None,
         It is used when the store has no token, or the node refuses that token.
     :param store: An SQLite file. With None, each start is a new device, without a past.
     :param label: The name of the device in the user's list of devices.
-    :param on_reset: Is called when the node was restored from a backup, or is another deployment.
-        Messages, seqs and links to files that the program has kept are void then.
+    :param on_reset: Is called when the node was restored from a backup, or is another deployment,
+        or has created the account again. Messages, seqs and links to files that the program has
+        kept are void then.
     """
     options = Options(checked_url(url), user.removeprefix("@").lower(), login, label, ssl)
     async with contextlib.AsyncExitStack() as stack:

@@ -155,8 +155,8 @@ class Inbox:
         elif frame.welcome:
             self._pushed.clear()
             self._unacknowledged.clear()
-            if self._session.is_reset(frame):
-                self._reset()
+        if self._session.is_reset(frame):
+            self._reset()
         self._changed.notify()
 
     def _reset(self) -> None:

@@ -45,11 +45,11 @@ class ConversationList(Live[Conversation]):
         return sorted(rows, key=lambda x: (x.pinned, x.active), reverse=True)
 
     def _receive(self, frame: ServerFrame) -> None:
+        if self._session.is_reset(frame):
+            self._rows, self._doubted, self._missed, self._cursor = {}, {}, {}, None
         if frame.session or frame.hidden:
             self._unasked += 1
             self._is_stale = True
-        elif self._session.is_reset(frame):
-            self._rows, self._doubted, self._missed = {}, {}, {}
         elif told := frame.conversation:
             self._update(told)
             if told.next and told.unread:  # An announcement may count too few mentions.

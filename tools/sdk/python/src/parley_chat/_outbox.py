@@ -30,6 +30,12 @@ class Entry(Model):
     """The device under whose id the entry has left. Its counter holds for that one only."""
     counter: int = 0
     tried: int = 0
+    is_stale: bool = False
+    """It names a seq from before a restore, which may now be that of another message."""
+
+    @property
+    def names_seq(self) -> bool:
+        return any(self.fields.get(x) for x in ("target", "reply_to", "thread"))
 
     @property
     def is_plain(self) -> bool:
@@ -91,6 +97,11 @@ class Outbox:
         self._queues.setdefault(entry.conversation, _Queue()).entries[entry.key] = entry
 
     def _receive(self, frame: ServerFrame) -> None:
+        if self._session.is_reset(frame):
+            for entry in (x for queue in self._queues.values() for x in queue.entries.values()):
+                if entry.names_seq:
+                    entry.is_stale = True
+                    self._store.put(_row(entry), entry)
         if frame.session:
             self._pump()
 
@@ -114,7 +125,7 @@ class Outbox:
                     self._stamp(entry, device)
                     self._tasks.spawn(self._attempt(connection, entry, device, previous))
                 # The outcome of such an entry decides what the next one follows.
-                if entry.device != device or self._is_barred(entry):
+                if entry.device != device or entry.is_stale or self._is_barred(entry):
                     break
                 previous = entry.counter
 
@@ -145,8 +156,12 @@ class Outbox:
                        previous: int) -> None:
         queue = self._queues[entry.conversation]
         await self._store.commit()
+        sent = None
         try:
-            if entry.device == device and not self._is_barred(entry):
+            if entry.is_stale:
+                self._finish(entry, RefusedError(
+                    "restored", "the node was restored, so the seq may name another message"))
+            elif entry.device == device and not self._is_barred(entry):
                 fields = {**entry.fields, "counter": entry.counter, "previous": previous}
                 with self._sealed.guard(entry.conversation if entry.is_plain else None):
                     sent = (await connection.request(entry.request, fields)).sent

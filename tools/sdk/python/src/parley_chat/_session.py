@@ -64,6 +64,7 @@ class Identity(Model):
     """The application has given the token, which may be a short one."""
     deployment: str = ""
     incarnation: str = _ORIGINAL
+    account_created: int = 0
     devices: list[str] = []  # noqa: RUF012
     """The ids that this device has had, the present one first."""
     counter: int = 0
@@ -104,6 +105,7 @@ class Session:
         self._failures = 0
         self._skips_backoff = False
         self._expects_late_login = True
+        self._may_replace_token = True
         self.is_away = False
         self._steady_offset = time.time() - time.monotonic()
         self._wall_offset = 0.0
@@ -120,8 +122,10 @@ class Session:
         self._store.put("identity", self.identity)
 
     def is_reset(self, frame: models.ServerFrame) -> bool:
-        """Tells a listener whether this is the `welcome` of another deployment or incarnation."""
+        """Tells a listener whether the frame names another deployment, incarnation or account."""
         me, x = self.identity, frame.welcome
+        if frame.session and frame.session.account_created:
+            return me.account_created not in (0, frame.session.account_created)
         return bool(x and me.deployment and (
             x.deployment != me.deployment or (x.incarnation or _ORIGINAL) != me.incarnation))
 
@@ -239,11 +243,16 @@ class Session:
             self._accept(frame.session)
         for listener in list(self.listeners):
             listener(frame)
-        if frame.welcome:
+        me, is_reset = self.identity, self.is_reset(frame)
+        me.is_behind |= bool(me.since) and is_reset
+        if frame.session and frame.session.account_created:
+            me.account_created = frame.session.account_created
+            self.save()
+        elif frame.welcome:
             self._learn(frame.welcome.nodes)
             self.features = frame.welcome.features
-            me = self.identity
-            me.is_behind |= bool(me.since) and self.is_reset(frame)
+            if is_reset:
+                me.account_created = 0
             me.deployment = frame.welcome.deployment
             me.incarnation = frame.welcome.incarnation or _ORIGINAL
 
@@ -258,7 +267,7 @@ class Session:
         me.is_behind |= bool(me.since and (given or me.is_lent))
         me.since = me.since or session.time
         self.save()
-        self._credentials, self._failures = None, 0
+        self._credentials, self._failures, self._may_replace_token = None, 0, True
         self.online = self._connection
         self._logged_in.notify()
         self._on_state(State("online"))
@@ -285,4 +294,8 @@ class Session:
         if was_online:
             return error.code not in ("displaced", "locked")
         is_renewable = isinstance(given, Token) and callable(self._options.login)
+        if error.code == "wrong_credentials" and is_renewable:
+            # A logout on another device may have ended the short token on its way.
+            may_replace, self._may_replace_token = self._may_replace_token, False
+            return may_replace
         return error.retryable or (error.code == "token_expired" and is_renewable)

@@ -53,10 +53,10 @@ class View(Live[Message]):
 
     def _receive(self, frame: ServerFrame) -> None:
         mine = self._conversation
+        if self._session.is_reset(frame):
+            self._records, self._head = {}, None
         if frame.session:  # Messages may have been hidden meanwhile, which no record shows.
             self._head, self._is_stale = None, True
-        elif self._session.is_reset(frame):
-            self._records, self._head = {}, None
         elif (message := frame.message) and message.conversation == mine:
             if self._head is not None and message.seq == self._head + 1:
                 self._append(message)
