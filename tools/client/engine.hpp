@@ -223,6 +223,9 @@ private:
 
   // What was missed.
   bool meet_deployment(std::string_view deployment, std::string_view incarnation);
+  bool meet_account(time_us created);
+  void forget_seqs();
+  void report_reset();
   void catch_up(time_us now);
   void list_missed(conversation_id after);
   void missed_listed(conversation_id after, const wire::server_body& body);
@@ -327,6 +330,7 @@ private:
   std::string deployment_;    ///< The one to which the places in `conversations_` belong.
   std::string incarnation_;   ///< The deployment's; it is empty before the first restore.
   bool doubts_token_ = false; ///< The node was restored since the last login.
+  time_us account_created_ = 0;
   time_us first_login_ = 0;
   bool behind_ = false; ///< It was logged out, and has not yet listed what it missed.
   node_identity here_;  ///< That this connection is with.

@@ -1,5 +1,7 @@
 #include "tools/client/engine.hpp"
 
+#include "tools/client/sends.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -29,6 +31,24 @@ bool engine::meet_deployment(std::string_view deployment, std::string_view incar
     return false;
   if (is_restored && first_login_ != 0)
     behind_ = doubts_token_ = true;
+  account_created_ = 0;
+  forget_seqs();
+  return true;
+}
+
+/// Returns whether the account was deleted and created again. An older node names no time.
+bool engine::meet_account(time_us created) {
+  if (created == 0)
+    return false;
+  auto before = std::exchange(account_created_, created);
+  if (before == 0 || before == created)
+    return false;
+  behind_ = true;
+  forget_seqs();
+  return true;
+}
+
+void engine::forget_seqs() {
   std::erase_if(requests_, [](const waiting_request& x) { return x.how.internal; });
   for (auto& [id, c] : conversations_) {
     c->in = {};
@@ -36,7 +56,20 @@ bool engine::meet_deployment(std::string_view deployment, std::string_view incar
     c->peer = c->with; // The chat may not exist there.
     c->out.unseal();   // A reader that got these bytes before would take them for a replay.
   }
-  return true;
+}
+
+/// The refusals are collected first, because the application may send from its handlers.
+void engine::report_reset() {
+  std::vector<std::pair<conversation*, uint64_t>> stale;
+  for (auto& [id, c] : conversations_)
+    for (auto& x : c->out.messages())
+      if (names_seq(x))
+        stale.emplace_back(c.get(), x.counter);
+  auto why = wire::make_error(ec::unknown_message,
+                              "the node was restored, so the seq may name another message");
+  for (auto [c, counter] : stale)
+    refuse_send(*c, counter, why);
+  app_.on_reset();
 }
 
 /// At each login, before its token is kept: a catch-up that lost its connection goes on.

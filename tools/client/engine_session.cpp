@@ -131,7 +131,7 @@ void engine::on_connected() {
             features_.assign(welcome->features.begin(), welcome->features.end());
             here_.deployment = welcome->deployment;
             if (meet_deployment(welcome->deployment, welcome->incarnation))
-              app_.on_reset();
+              report_reset();
             if (phase_ != phase::greeting) // The application has stopped the client.
               return;
             learn(welcome->nodes);
@@ -209,6 +209,10 @@ void engine::login_refused(const wire::error& why) {
 }
 
 void engine::logged_in(const wire::session& x) {
+  if (meet_account(x.account_created))
+    report_reset();
+  if (phase_ != phase::greeting) // The application has stopped the client.
+    return;
   phase_ = phase::online;
   tries_ = 0;
   doubts_token_ = false;

@@ -61,8 +61,9 @@ public:
     std::cerr << "parley: refused: " << why.text << '\n';
   }
 
-  /// The node was restored from a backup, or is another deployment. Messages and seqs that the
-  /// application has kept are void, because the numbers are used again. The login follows.
+  /// The node was restored from a backup, is another deployment, or has created the account again.
+  /// Messages and seqs that the application has kept are void, because the numbers are used again.
+  /// Waiting revisions and replies were refused with `unknown_message`. `on_session` follows.
   virtual void on_reset() {}
 
   /// The next message of its conversation, from anyone but this device; or a change

@@ -102,6 +102,10 @@ public:
   /// When a postponed message may go again, if one waits for that.
   std::optional<steady_time> wakes_at() const;
 
+  const std::deque<message>& messages() const noexcept {
+    return messages_;
+  }
+
   size_t size() const noexcept {
     return messages_.size();
   }

@@ -30,6 +30,18 @@ inline frame request_of(uint64_t number, conversation_id to, std::string_view pe
   return wire::encode(wire::client_frame{number, std::move(kept->body)});
 }
 
+/// Returns whether the message is a revision or a reply.
+inline bool names_seq(const send_queue::message& x) {
+  if (x.special.empty())
+    return false;
+  auto request = wire::decode_client(x.special);
+  auto send = std::get_if<wire::send>(&request->body);
+  if (send == nullptr)
+    return true;
+  auto& extra = send->content.extra;
+  return extra && (extra->reply_to != 0 || extra->thread != 0);
+}
+
 /// What `send_queue::push` takes.
 inline frame special_send(conversation_id to, wire::content what) {
   return wire::encode(wire::client_frame{0, wire::send{to, {}, 0, 0, std::move(what)}});
