@@ -73,15 +73,15 @@ export const identity: Scenario[] = [{
   rule: "K7", claim: "a device with short tokens that was revoked after a logout elsewhere drops its cache",
   needs: "cache", shortTokens: true,
   async run(stage) {
-    const { ada, proxy } = stage;
+    const { ada, proxy, bob } = stage;
     const { room } = await roomWithPins(stage);
     await ada.call("close_window", { to: room });
     await ada.goOffline();
+    await write(bob, room, "the new preview");
     await logOutElsewhere(ada.user);
     await ada.user.revokeDevices();
     proxy.hold("> history");
-    proxy.hold("> conversations");
     await ada.goOnline();
-    assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
+    assert.deepEqual(await ada.closeAndFind("needle"), []);
   },
 }];
