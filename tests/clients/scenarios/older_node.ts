@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { becomes } from "../../../web/test/wait.js";
 import { textsOf } from "../client.js";
 import type { FrameProxy } from "../frame_proxy.js";
-import { refusal, write, type Scenario } from "../scenario.js";
+import { write, type Scenario } from "../scenario.js";
 
 const newRequestFields = {
   "> login": ["row_updates", "max_backlog"], "> conversations": ["previews", "current"], "> history": ["folded"],
@@ -23,12 +23,8 @@ function downgrade(proxy: FrameProxy): void {
   proxy.rewrite("< conversation", row => remove(row, ...rowFields));
   proxy.rewrite("< conversations", page => page.conversations.forEach(row => remove(row, ...rowFields)));
   for (const [kind, fields] of Object.entries(newRequestFields))
-    proxy.intercept(kind as keyof typeof newRequestFields, frame => {
-      const isUnknown = fields.some(field => field in frame.value);
-      if (isUnknown)
-        frame.answer("error", refusal("malformed"));
-      return isUnknown;
-    });
+    proxy.rewrite(kind as keyof typeof newRequestFields, // The node itself rejects it, so that `welcome` comes first.
+      value => fields.some(field => field in value) && Object.assign(value, { unknown_field: true }));
 }
 
 export const olderNode: Scenario[] = [{

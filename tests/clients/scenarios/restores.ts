@@ -147,10 +147,17 @@ export const restores: Scenario[] = [{
     await ada.gets("1");
     await write(bob, ada, "2"); // A library may resume only what it has handled.
     await ada.gets("1", "2");
-    proxy.rewrite("< welcome", value => delete value.incarnation);
+    proxy.rewrite("< welcome", value => {
+      delete value.incarnation;
+      value.features = value.features.filter(x => x !== "exact_list");
+    });
     proxy.intercept("> login", ({ value }) => "incarnation" in value);
-    await ada.reconnects();
-    assert.equal(proxy.frames("> login").at(-1)!.value.resume?.length, 1);
+    await ada.goOffline();
+    await ada.queue(bob, "own");
+    proxy.hold("> history", x => !!x.since); // A device that starts afresh would wait for this.
+    await ada.goOnline();
+    await write(bob, ada, "3");
+    await ada.gets("1", "2", "3");
   },
 }, {
   rule: "R14", claim: "a restored node that has not joined its cluster yet is asked again",

@@ -120,6 +120,8 @@ export class ConversationList {
     row.head = x.seq;
     row.active = Math.max(row.active, x.time);
     row.hidden &&= !isInTimeline(x);
+    if (x.sender === user && x.client_id && !x.apart && !row.unread) // With unread messages the node pushes the row.
+      row.read = x.seq;
     if (x.type === "message" && isFromOther && x.seq > row.read) {
       ++row.unread;
       row.mentions += +!!(x.mention_all || x.mentions?.includes(user!));

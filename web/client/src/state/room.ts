@@ -214,6 +214,8 @@ export class Room extends Observable {
       (peer ? this.loadDisappearing() : this.load()).catch((error: Error) => {
         this.error = error;
         ifRetryable(error, this.#loadSoon);
+        if (info?.last_seq) // A former member cannot list the members, but still sees the pins.
+          this.#loadPinsSoon();
         this.changed();
       });
   });
