@@ -60,7 +60,7 @@ async function connectedFake(nodes: string[] = []) {
   const chat = connect(`parley://${fake.address}`, { user: "ada", login: () => ({ jwt: "j" }) });
   defer(() => chat.close());
   await until(() => fake.frames[1]?.login);
-  fake.push({ request_id: 1n, welcome: { nodes, credit_sends: 9, credit_bytes: 1e6 } });
+  fake.push({ request_id: 1n, welcome: { nodes, features: ["exact_list"], credit_sends: 9, credit_bytes: 1e6 } });
   fake.push({ request_id: 2n, session: { device: 1n, token: new Uint8Array(32) } });
   assert.ok(await chat.settled());
   return fake;

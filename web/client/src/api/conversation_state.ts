@@ -170,7 +170,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Its part of the outbox. */
   entries(): Entry[] {
-    return inSendingOrder([...this.#queue]);
+    return inSendingOrder([...this.chat.outbox.queues.get(this.id)?.values() ?? []]);
   }
 
   /** @internal */
@@ -267,8 +267,6 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
         void this.loadMembers();
       if (message.type === "message" && !message.unreadable && isOnlyForThread(message))
         this.threadsApart = !!message.apart;
-      if (message.type === "event" && !message.aside)
-        this.emit("event", message);
       if (countsAsReading(message))
         this.receipt({ user_id, delivered: seq, read: seq });
     } else if (message.type === "revision") { // A recall that lies outside the user's stay.
@@ -278,8 +276,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
         this.live.delete(this.live.keys().next().value!);
       this.changed();
     }
-    if (message.type === "revision")
-      this.emit("revision", message);
+    if (!message.aside)
+      this.emit(message.type as "revision" | "event", message as Revision | Happened); // The others have no listeners.
   }
 
   /** @internal */
@@ -341,17 +339,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       this.views().forEach(view => view.reset());
   }
 
-  /** The newest message of the outbox. Lists ask for it at each change, so it sorts nothing. */
   get #waiting(): Entry | undefined {
-    let newest: Entry | undefined;
-    for (const x of this.#queue)
-      if (x.member === "send" && !x.refused && x.key > (newest?.key ?? ""))
-        newest = x;
-    return newest;
-  }
-
-  get #queue(): Iterable<Entry> {
-    return this.chat.outbox.queues.get(this.id)?.values() ?? [];
+    return this.entries().filter(entry => entry.member === "send" && !entry.refused).at(-1);
   }
 
   #takeMember(member: Member): void {

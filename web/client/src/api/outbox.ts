@@ -76,7 +76,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
       if (this.#closed)
         throw toError(this.#closed);
       if (this.entries.size >= maxOutbox)
-        throw toError({ code: "outbox_full", text: `the outbox has ${maxOutbox} entries`, retryable: true });
+        throw toError({ code: "outbox_full", text: "the outbox is full", retryable: true });
       // A copy, because the caller may change the content, and a framework's proxy cannot be stored.
       const entry = JSON.parse(JSON.stringify({ ...draft, key, time, files: files[0] && "waiting" })) as Entry;
       this.#callers.set(key, { ...handling, resolve, reject });

@@ -122,6 +122,7 @@ export class Cache {
       const cached = seqs.filter(seq => seq ? records.has(seq) || pins.has(seq) : records.size + pins.size);
       if (cached.length)
         this.#session.update({ outdated: withKey(outdated, id, [...new Set([...outdated?.[id] ?? [], ...cached])]) });
+      this.refresh();
     });
   }
 
@@ -131,12 +132,12 @@ export class Cache {
     if (!id || this.#refreshing)
       return;
     this.#refreshing = true;
-    this.#readAgain(id, seqs!).catch(rethrowRetryable).then(() => this.messages.after(ignore, () => {
+    this.#readAgain(id, seqs!).catch(rethrowRetryable).finally(() => this.#refreshing = false).then(() => {
       const { outdated } = this.#session.identity;
       if (outdated?.[id] === seqs)
         this.#session.update({ outdated: withKey(outdated, id) });
       this.refresh();
-    })).finally(() => this.#refreshing = false).catch(ignore);
+    }, ignore);
   }
 
   clear(): void {
@@ -162,6 +163,7 @@ export class Cache {
         .map(x => history({ from: x.seq, to: x.seq, thread: x.apart && x.thread })),
       pins[0] && this.#readPins(conversation),
     ]);
+    await this.messages.settled;
     // The pages have renewed the profiles of all whom they name. The others may have been erased.
     this.people.doubtful([...messages, ...pins].flatMap(namesIn)).forEach(name => this.people.forget(name));
   }

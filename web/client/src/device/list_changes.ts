@@ -34,10 +34,7 @@ export async function readChanges(session: Session, list: ConversationList, cach
       cache.markOutdated(row.conversation, row.revised_seqs);
       emit("revised", row.conversation);
     }
-    cache.messages.after(ignore, () => {
-      session.update({ listed: cursor });
-      cache.refresh();
-    });
+    cache.messages.after(ignore, () => session.update({ listed: cursor }));
     listed = cursor;
     more = page.more_changes;
   }

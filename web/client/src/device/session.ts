@@ -242,7 +242,7 @@ export class Session {
 
   #reset(): void {
     const { resets = 0, since } = this.identity;
-    this.update({ resets: resets + 1, behind: !!since, accountCreated: undefined });
+    this.update({ resets: resets + 1, behind: !!since });
     this.#owner.reset();
   }
 
@@ -265,7 +265,7 @@ export class Session {
     } else if (this.online)
       problem.retryable ||= !["displaced", "locked"].includes(code);
     else if (this.#credentials && "token" in this.#credentials)
-      problem.retryable ||= code === "token_expired" || problem.still_logged_in
+      problem.retryable ||= code === "token_expired"
         || (code === "wrong_credentials" && (this.#hadWrongToken = !this.#hadWrongToken));
     // A JSON Web Token or a short token may expire while the node is away.
     if (this.#credentials && !("password" in this.#credentials))

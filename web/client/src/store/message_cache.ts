@@ -3,7 +3,7 @@
 // so that a device which starts need not read the whole cache.
 
 import { bytesAfterPruning, maxCachedBytes, maxCachedMessages, recordsPerCompaction } from "../limits.js";
-import { withKey } from "../util/basics.js";
+import { ignore, withKey } from "../util/basics.js";
 import { eraseExpired, fold, type Records } from "../wire/fold.js";
 import { expiryOf, revised, tombstone } from "../wire/messages.js";
 import type { Gone, Happened, Message } from "../wire/types.js";
@@ -38,8 +38,6 @@ export class MessageCache {
   #bytes: number;
   #pruning = false;
   #clearings = 0;
-  /** By conversation that is being swept: the records that were cached meanwhile. */
-  #sweeping = new Map<string, Message[]>();
 
   constructor(store: Store, writer: Writer, keeper: Keeper, bytes = 0) {
     this.#store = store;
@@ -71,15 +69,12 @@ export class MessageCache {
   /** Deletes the messages whose time has come. */
   expire(now: number): void {
     for (const [conversation, time] of Object.entries(this.#keeper.identity.expiring ?? {}))
-      if (time <= now && !this.#sweeping.has(conversation)) {
-        const added: Message[] = [];
-        this.#sweeping.set(conversation, added);
+      if (time <= now) {
         this.change(conversation, (...tables) => {
-          this.#sweeping.delete(conversation);
           this.#sweepAt(conversation);
           tables.forEach(all => eraseExpired(all, now));
-          [...tables, added].forEach(all => all.forEach((x: Message) => this.#sweepFor(x)));
         });
+        this.change(conversation, ignore); // It finds the times of records that were added during the first read.
       }
   }
 
@@ -104,7 +99,6 @@ export class MessageCache {
     ++this.#clearings;
     this.#bytes = 0;
     this.#pruning = false;
-    this.#sweeping.clear();
     this.#keeper.update({ expiring: undefined });
     void this.#writer.write(...clearing(cacheTables));
   }
@@ -119,12 +113,11 @@ export class MessageCache {
   #replace(table: Table, before: Message[], after: Message[]): void {
     const [old, kept] = [new Set(before), new Set(after)];
     before.forEach(x => kept.has(x) || this.#writer.write([table, x.conversation + x.seq]));
-    after.forEach(x => old.has(x) || this.#put(table, x));
+    after.forEach(x => old.has(x) ? this.#sweepFor(x) : this.#put(table, x));
   }
 
   #put(table: Table, x: Message): void {
     void this.#writer.write([table, x.conversation + x.seq, x], ["size", "me", this.#bytes += sizeOf(x)]);
-    this.#sweeping.get(x.conversation)?.push(x);
     this.#sweepFor(x);
     if (this.#bytes > maxCachedBytes && !this.#pruning)
       this.#prune();
