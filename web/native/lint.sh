@@ -3,4 +3,5 @@
 set -eu
 cd "$(dirname "$0")/.."
 test/tsc.sh -p native/tsconfig.screens.json
+test/tsc.sh -p native/hermes
 node_modules/.bin/eslint native
