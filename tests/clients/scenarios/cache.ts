@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { becomes, until } from "../../../web/test/wait.js";
 import { addressOf, allStored, textsOf, type Client } from "../client.js";
 import type { Window } from "../protocol.js";
-import { createRoom, expire, numbered, write, type Scenario } from "../scenario.js";
+import { expire, numbered, write, type Scenario } from "../scenario.js";
 import { catchesUp, roomWithPins } from "./cached.js";
 
 const lastTexts = async (ada: Client) => (await ada.list()).map(x => x.last?.text || undefined);
