@@ -51,7 +51,8 @@ test("in Hermes the library receives, uploads, and restarts from its store", { t
   const proxy = await new Proxy(Number(new URL(node.url).port)).start();
   const [database, code] = [await openDatabaseAsync(":memory:"), compileApp()];
   let app = startHermes(code, database);
-  t.after(() => Promise.all([app.kill(), node.close(), database.closeAsync()]));
+  t.after(() => app.kill());
+  t.after(() => Promise.all([node.close(), database.closeAsync()]));
   const shows = (isOnline: boolean, unread: number, ...texts: string[]) =>
     becomes(() => app.bridge.call("screen"), { isOnline, list: [[unread, texts.at(-1)]], texts });
 
