@@ -104,7 +104,7 @@ export interface Commands {
   view: [{ to: string }, { messages: Row[] }];
   list: [{ all?: boolean }, { conversations: ListRow[] }];
   can: [{ to?: string }, { can?: readonly string[] }];
-  grow: [{ to: string }, Place];
+  grow: [{ to: string; reply_to?: number }, Place];
   piece: [{ text?: string }, object];
   growing: [{ to: string }, { texts: string[] }];
   background: [{ on: boolean }, object];

@@ -28,6 +28,8 @@ export interface Scenario {
   rule: string;
   claim: string;
   needs?: Feature;
+  /** It applies only to the adapters with these names. */
+  only?: string[];
   /** It waits for ten seconds or more, so it runs only with PARLEY_LONG. */
   slow?: true;
   /** It restores the node or changes its settings, so it gets one that no other scenario uses. */

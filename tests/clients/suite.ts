@@ -27,7 +27,7 @@ export function testLibrary(library: string): void {
     const adapter = await adapters.take();
     adapters.giveBack(adapter);
     await Promise.all([
-      ...chosen.map(scenario => {
+      ...chosen.filter(x => x.only?.includes(adapter.name) ?? true).map(scenario => {
         const skip = scenario.needs && !adapter.features.includes(scenario.needs) && `it lacks "${scenario.needs}"`;
         return t.test(`${scenario.rule}: ${scenario.claim}`, { skip }, () => play(scenario, node, adapters));
       }),

@@ -76,6 +76,8 @@ void engine::change_growing(uint64_t counter, const std::function<void(growing_w
 }
 
 void engine::grow_answered(uint64_t counter, const wire::server_body& body) {
+  if (!writers_.contains(counter)) // It was refused after a restore.
+    return;
   auto& writer = writers_.at(counter);
   auto error = std::get_if<wire::error>(&body);
   if (!writer.answered(body, std::chrono::steady_clock::now())) {

@@ -65,10 +65,17 @@ void engine::report_reset() {
     for (auto& x : c->out.messages())
       if (names_seq(x))
         stale.emplace_back(c.get(), x.counter);
+  std::vector<std::pair<conversation_id, uint64_t>> stale_writers;
+  for (auto& [counter, x] : writers_)
+    if (x.is_reply())
+      stale_writers.emplace_back(x.conversation(), counter);
   auto why = wire::make_error(ec::unknown_message,
                               "the node was restored, so the seq may name another message");
   for (auto [c, counter] : stale)
     refuse_send(*c, counter, why);
+  for (auto [in, counter] : stale_writers)
+    if (writers_.erase(counter) != 0)
+      app_.on_send_refused(in, counter, why);
   app_.on_reset();
 }
 

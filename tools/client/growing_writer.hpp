@@ -48,6 +48,10 @@ public:
     return to_;
   }
 
+  bool is_reply() const noexcept {
+    return reply_to_ != 0 || thread_ != 0;
+  }
+
   bool is_open() const noexcept {
     return last_ == wire::grow_step::piece;
   }

@@ -95,6 +95,35 @@ export const restores: Scenario[] = [{
     await hitsNothing(stage, waiting, ada.user, bob);
   },
 }, {
+  rule: "R14", claim: "after a restore, a bot's streamed reply quotes no other message", needs: "grow",
+  only: ["Python", "C++"], ownNode: true,
+  async run(stage) {
+    const { ada, proxy, bob, node } = stage;
+    await node.backUp();
+    const { conversation: to, seq } = await write(bob, ada, "lost");
+    const reply = ada.start("grow", { to, reply_to: seq });
+    await ada.call("piece", { text: "an answer" });
+    await proxy.seen("< grown");
+    await ada.goOffline();
+    await ada.call("piece", {});
+    await ada.queue(bob, "plain");
+    await node.restore();
+    await hitsNothing(stage, [reply], ada.user, bob);
+  },
+}, {
+  rule: "R14", claim: "after a restore, a request that has waited for a connection hides no other message",
+  only: ["Python"], ownNode: true,
+  async run(stage) {
+    const { ada, bob, node } = stage;
+    await node.backUp();
+    const { conversation, seq } = await write(bob, ada, "lost");
+    await ada.goOffline();
+    const hiding = ada.start("request", { name: "hide", fields: { conversation, seqs: [seq] } });
+    await ada.queue(bob, "plain");
+    await node.restore();
+    await hitsNothing(stage, [hiding], ada.user, bob);
+  },
+}, {
   rule: "R14", claim: "an account that was created again counts as restored",
   async run(stage) {
     const { ada, proxy, bob } = stage;

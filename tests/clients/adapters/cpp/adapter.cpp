@@ -63,7 +63,9 @@ public:
     } else if (command == "request") {
       request(id, x.at("name"), x.at("fields"));
     } else if (command == "grow") {
-      writer_ = is_name ? self_.grow_to(to.substr(1)) : self_.grow(conversation_of(to));
+      auto reply_to = x.value("reply_to", seq_t{});
+      writer_ =
+        is_name ? self_.grow_to(to.substr(1), reply_to) : self_.grow(conversation_of(to), reply_to);
       sends_[{writer_.conversation(), writer_.counter()}] = id;
     } else if (command == "piece") {
       if (!x.contains("text"))

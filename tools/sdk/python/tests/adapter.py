@@ -125,7 +125,8 @@ class Adapter:
             case "growing":
                 return {"texts": [y.text for y in await self.items(name, x["to"])]}
             case "grow":
-                return (await self.chat.grow(x["to"], self.texts())).model_dump()
+                sent = await self.chat.grow(x["to"], self.texts(), reply_to=x.get("reply_to"))
+                return sent.model_dump()
             case "piece":
                 self.pieces.put_nowait(x.get("text"))
             case "background":

@@ -12,6 +12,7 @@ from ._connection import Fields
 from ._errors import NetworkError, ParleyError, RefusedError
 from ._live import Live
 from ._model import well_formed
+from ._restores import names_seq, restored
 from ._sealed import SealedConversations
 from ._session import Session
 from ._tasks import Tasks
@@ -33,6 +34,7 @@ class Writer:
         self._last_step: str | None = None
         self._failure: Exception | None = None
         self._woken = asyncio.Event()
+        self._resets = session.resets
 
     async def write(self, pieces: AsyncIterable[str]) -> Sent:
         feeder = asyncio.create_task(self._feed(pieces))
@@ -78,6 +80,8 @@ class Writer:
                 with contextlib.suppress(TimeoutError):
                     await asyncio.wait_for(self._woken.wait(), limits.GROWING_KEEPALIVE)
             await self._session.connection()
+            if self._resets != self._session.resets and names_seq(self._with_end):
+                raise restored()
             self._woken.clear()
             try:
                 if sent := await self._step():

@@ -12,6 +12,7 @@ from ._connection import Connection
 from ._errors import NetworkError, ParleyError, RefusedError
 from ._model import Model
 from ._refused import Refusals, Refused
+from ._restores import names_seq, restored
 from ._sealed import SealedConversations, is_plain, sealed_only
 from ._session import Session
 from ._store import Store
@@ -32,10 +33,6 @@ class Entry(Model):
     tried: int = 0
     is_stale: bool = False
     """It names a seq from before a restore, which may now be that of another message."""
-
-    @property
-    def names_seq(self) -> bool:
-        return any(self.fields.get(x) for x in ("target", "reply_to", "thread"))
 
     @property
     def is_plain(self) -> bool:
@@ -99,7 +96,7 @@ class Outbox:
     def _receive(self, frame: ServerFrame) -> None:
         if self._session.is_reset(frame):
             for entry in (x for queue in self._queues.values() for x in queue.entries.values()):
-                if entry.names_seq:
+                if names_seq(entry.fields):
                     entry.is_stale = True
                     self._store.put(_row(entry), entry)
         if frame.session:
@@ -159,8 +156,7 @@ class Outbox:
         sent = None
         try:
             if entry.is_stale:
-                self._finish(entry, RefusedError(
-                    "restored", "the node was restored, so the seq may name another message"))
+                self._finish(entry, restored())
             elif entry.device == device and not self._is_barred(entry):
                 fields = {**entry.fields, "counter": entry.counter, "previous": previous}
                 with self._sealed.guard(entry.conversation if entry.is_plain else None):

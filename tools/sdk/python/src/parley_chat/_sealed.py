@@ -109,7 +109,7 @@ class SealedConversations:
         """Sends any request once, on the connection on which it was checked."""
         conversation = self.addressee(name, fields)
         with self.guard(conversation):
-            connection = await self._session.connection()
+            connection = await self._session.connection_for(fields)
             if conversation and await self.check(connection, conversation):
                 raise sealed_only()
             answer = await connection.request(name, fields)

@@ -18,6 +18,7 @@ from ._backoff import backoff
 from ._connection import Connection, Fields, refusal
 from ._errors import ClosedError, ParleyError, RefusedError, interrupted
 from ._model import Model
+from ._restores import names_seq, restored
 from ._store import Store
 from ._tasks import Signal
 
@@ -91,6 +92,7 @@ class Session:
             raise store.failure(f"belongs to {self.identity.user}, not to {options.user}")
         self.online: Connection | None = None
         self.features: list[str] = []
+        self.resets = 0
         self.listeners: list[Callable[[models.ServerFrame], None]] = []
         self.resume: Callable[[], list[Fields]] = list
         self._options = options
@@ -134,6 +136,14 @@ class Session:
             await self._logged_in.wait()
         return self.online
 
+    async def connection_for(self, fields: Fields) -> Connection:
+        """Refuses a request that names a seq if a restore comes while it waits."""
+        resets = self.resets
+        connection = await self.connection()
+        if resets != self.resets and names_seq(fields):
+            raise restored()
+        return connection
+
     async def key(self, refused: str = "") -> str:
         """Returns the key for HTTP. Only a new login shows whether a refused token has ended."""
         me = self.identity
@@ -146,7 +156,7 @@ class Session:
         return f"{me.user}~{me.token}"
 
     async def request(self, name: str, fields: Fields) -> models.ServerFrame:
-        return await (await self.connection()).request(name, fields)
+        return await (await self.connection_for(fields)).request(name, fields)
 
     async def history(self, conversation: str, fields: Fields) -> models.HistoryPage | None:
         """Returns None if the node refuses for good, as for a conversation that does not exist."""
@@ -245,6 +255,7 @@ class Session:
             listener(frame)
         me, is_reset = self.identity, self.is_reset(frame)
         me.is_behind |= bool(me.since) and is_reset
+        self.resets += is_reset
         if frame.session and frame.session.account_created:
             me.account_created = frame.session.account_created
             self.save()
