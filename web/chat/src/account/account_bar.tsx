@@ -4,7 +4,6 @@ import { Fragment, h } from "preact";
 
 import { NewChatButton } from "../list/new_chat.js";
 import { Avatar } from "../people/avatar.js";
-import { Contacts } from "../people/contacts.js";
 import { handleOf } from "../people/names.js";
 import { useSession } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
@@ -12,6 +11,7 @@ import { Button } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { IconButton } from "../ui/icon.js";
 import { openOverlay } from "../ui/overlays.js";
+import { Contacts } from "./contact_list.js";
 import { Devices, Settings } from "./settings.js";
 import { t } from "./texts.js";
 

@@ -1,11 +1,12 @@
 // The things that a user can do with a message: the most common ones in a bar, and all of them in a menu.
 
-import { h } from "preact";
+import { h, type FunctionComponent } from "preact";
 
 import type { Reason, Said, Shown } from "../client.js";
 import { openEmojiPicker } from "../emoji/picker.js";
 import { markUnread } from "../list/chat_menu.js";
 import { ChatPicker } from "../list/chat_picker.js";
+import { dialogOnDemand } from "../parts/on_demand.js";
 import { reportItem } from "../people/report.js";
 import type { Room } from "../state/room.js";
 import { absoluteLink, openThread } from "../state/route.js";
@@ -20,7 +21,11 @@ import { activeSurface, appTakes } from "../ui/surface.js";
 import { allowedActions } from "./allowed.js";
 import { filesOf } from "./attachment.js";
 import { Readers } from "./dialogs.js";
-import { ReactionRemover, Reactors, toggleReaction } from "./reactions.js";
+import type { MessageProps } from "./props.js";
+import { toggleReaction } from "./reactions.js";
+
+const Reactors = dialogOnDemand(all => all.Reactors);
+const ReactionRemover = dialogOnDemand(all => all.ReactionRemover);
 
 const quickReactions = ["👍", "❤️", "😂", "🎉", "😮"];
 /** A report takes 1 KiB of text. */
@@ -117,7 +122,7 @@ function rarerItems({ session, room, message }: Subject): MenuItem[] {
   const hasReactions = Object.keys(message.reactions ?? {}).length > 0;
   const report = (reason: Reason, note: string) => conversation.report(reason, stored ? { seqs: [seq], text: note }
     : { user: message.sender, text: `“${text?.slice(0, quotedLength) ?? ""}” ${note}` }); // Live rooms store nothing.
-  const show = (Content: typeof Readers) =>
+  const show = (Content: FunctionComponent<MessageProps>) =>
     () => openOverlay(() => <Content conversation={conversation} message={message} />);
   return [
     stored && !host && ["link", t("copyLink"), () => copy(absoluteLink(chat, `#chat/${conversation.id}/${seq}`))],

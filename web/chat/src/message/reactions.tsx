@@ -3,22 +3,17 @@ import { useState } from "preact/hooks";
 
 import type { Reactor } from "../client.js";
 import { emojiNamed } from "../emoji/catalog.js";
-import { PersonRow } from "../people/avatar.js";
 import { inBackground } from "../state/background.js";
 import { useSession } from "../state/session.js";
 import { listOf, numeral } from "../texts/format.js";
-import { errorCode, t } from "../texts/index.js";
-import { Button, LongList } from "../ui/controls.js";
-import { Dialog } from "../ui/dialog.js";
-import { ErrorLine } from "../ui/form.js";
-import { useLoad } from "../ui/hooks.js";
-import { attempt, useClose } from "../ui/overlays.js";
+import { errorCode } from "../texts/index.js";
+import { attempt } from "../ui/overlays.js";
 import { allowedActions } from "./allowed.js";
 import type { ActiveProps, MessageProps } from "./props.js";
 
 const namesInTitle = 20;
 
-const signOf = (reaction: string) => emojiNamed(reaction) ?? reaction;
+export const signOf = (reaction: string) => emojiNamed(reaction) ?? reaction;
 
 export function toggleReaction({ conversation, message: { seq, reacted } }: MessageProps, reaction: string): void {
   const remove = () => conversation.unreact(seq, reaction);
@@ -50,31 +45,5 @@ export function Reactions(props: ActiveProps) {
           {signOf(reaction)} {numeral(count)}
         </button>)}
     </div>
-  );
-}
-
-export function Reactors({ conversation, message: { seq } }: MessageProps) {
-  const { value = [], error } = useLoad(() => conversation.reactions(seq));
-  return (
-    <Dialog title={t("reactors")}>
-      <ErrorLine error={error} />
-      <LongList items={value} row={reactor =>
-        <PersonRow key={reactor.user} user={reactor.user}>
-          <span class="signs">{reactor.with.map(signOf).join(" ")}</span>
-        </PersonRow>} />
-    </Dialog>
-  );
-}
-
-/** A click removes the latest reaction of its kind. */
-export function ReactionRemover({ conversation, message: { seq, reactions = {} } }: MessageProps) {
-  const close = useClose();
-  return (
-    <Dialog title={t("removeReaction")}>
-      <div class="buttons">
-        {Object.keys(reactions).map(reaction => <Button key={reaction} label={signOf(reaction)}
-          action={() => attempt(conversation.recallReaction(seq, reaction).then(close))} />)}
-      </div>
-    </Dialog>
   );
 }

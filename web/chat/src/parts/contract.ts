@@ -3,8 +3,8 @@
 import { createContext, type FunctionComponent } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Content, Conversation, Said, Shown, View } from "../client.js";
-import type { ActiveProps } from "../message/props.js";
+import type { Content, Conversation, Reason, Said, Shown, View } from "../client.js";
+import type { ActiveProps, MessageProps } from "../message/props.js";
 import type { Encryption } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 
@@ -41,7 +41,23 @@ export interface WritingProps {
   done: () => void;
 }
 
+export interface ReportProps {
+  subject: "reportMessage" | "reportRoom" | "reportPerson";
+  send: (reason: Reason, text: string) => Promise<void>;
+  sealed: boolean;
+}
+
+/** Dialogs that few users open, and that need a connection. */
+export interface Dialogs {
+  AddContact: FunctionComponent<{ name?: string }>;
+  ReactionRemover: FunctionComponent<MessageProps>;
+  Reactors: FunctionComponent<MessageProps>;
+  Remark: FunctionComponent<{ name: string }>;
+  Report: FunctionComponent<ReportProps>;
+}
+
 export interface Parts {
+  dialogs(): Promise<Dialogs>;
   additions(): Promise<{
     FilesPanel: FunctionComponent<PanelProps>;
     NewPoll: FunctionComponent<WritingProps>;

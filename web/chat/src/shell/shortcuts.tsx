@@ -1,10 +1,11 @@
 import { h } from "preact";
 
+import { t } from "../account/texts.js";
 import type { Conversation } from "../client.js";
 import { ChatPicker } from "../list/chat_picker.js";
 import { openChat } from "../state/route.js";
 import { useSession } from "../state/session.js";
-import { t, type TextKey } from "../texts/index.js";
+import type { enPage } from "../texts/en_page.js";
 import { Dialog } from "../ui/dialog.js";
 import { useWindowEvent } from "../ui/hooks.js";
 import { isComposing, isTyping } from "../ui/keyboard.js";
@@ -36,7 +37,7 @@ export function useShortcuts(open: Conversation | undefined): void {
   });
 }
 
-const shortcuts: [TextKey, ...keys: string[]][] = [
+const shortcuts: [keyof typeof enPage | "send", ...keys: string[]][] = [
   ["jumpToChat", "Ctrl+K"],
   ["keyChats", "Alt+↑", "Alt+↓"],
   ["send", "Enter"],

@@ -245,8 +245,6 @@ export const en = {
   shareHistory: "Newcomers can read earlier messages",
 
   // Contacts
-  contacts: "Contacts",
-  noContacts: "No contacts yet. Contacts see each other online.",
   addContact: "Add contact",
   greeting: "Greeting",
   sendRequest: "Send request",
@@ -316,30 +314,10 @@ export const en = {
   choosePicture: "Choose picture",
   removePicture: "Remove picture",
   privacy: "Privacy",
-  theme: "Theme",
-  light: "Light",
-  dark: "Dark",
-  language: "Language",
-  textSize: "Text size",
-  notifications: "Notifications",
   push: "Push notifications",
   quiet_from: "From",
   quiet_to: "To",
-  sound: "Sound for new messages",
   otherAccount: "This sign-in link is for another account. Log out first.",
-
-  // Keys
-  shortcuts: "Keyboard shortcuts",
-  jumpToChat: "Jump to a chat",
-  keyChats: "Previous or next chat",
-  keyNewLine: "New line",
-  keyFormat: "Bold, italic, code",
-  keyEditLast: "Edit your last message",
-  keyComplete: "Complete a name or an emoji",
-  keyToMessages: "Go to the messages",
-  keyMessages: "Previous or next message",
-  keyActions: "Actions for the message",
-  keyClose: "Close or cancel",
 
   // The connection
   connecting: "Connecting…",

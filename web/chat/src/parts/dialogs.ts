@@ -1,0 +1,5 @@
+import "../shell/shell.js";
+
+export { ReactionRemover, Reactors } from "../message/reaction_dialogs.js";
+export { AddContact, Remark } from "../people/contact_dialogs.js";
+export { Report } from "../people/report_dialog.js";
