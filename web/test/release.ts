@@ -13,6 +13,7 @@ import { bundle } from "./site.js";
 /** This release has no sealed conversations. */
 const release = "632a44256ffaa46ea9dc73dc7aee07aafb889950";
 const firstSealingRelease = "8befe0fd93d9e2d9ff6474f3b3fa7e9304346951";
+const firstCachingRelease = "1b8bcb04e4d24414f41c4a0870bc4011c55f8c6b";
 
 /** The reason to skip a test that needs the release, or false. */
 export const lacksRelease = spawnSync("git", ["cat-file", "-e", firstSealingRelease]).status !== 0
@@ -53,3 +54,9 @@ export const loadSealingRelease = (): Promise<typeof sealed> => loadLast("sealed
 
 /** The entry parley-chat/store of release 0.3.0. */
 export const loadReleasedStores = (): Promise<typeof stores> => loadLast("store_node.ts", "--platform=node");
+
+/** The entries for Node, parley-chat/sealed and parley-chat/store of release 0.4.0. */
+export const loadCachingRelease = () => Promise.all(["node.ts", "sealed.ts", "store_node.ts"].map(entry =>
+  import(`data:text/javascript,${encodeURIComponent(
+    bundleAt([firstCachingRelease, "client/src", "vendor/mls"], entry, ["--platform=node"]))}`))) as
+  Promise<[typeof library, typeof sealed, typeof stores]>;

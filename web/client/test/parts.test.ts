@@ -1,7 +1,7 @@
 // The parts that need no node.
 
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { test } from "node:test";
 
 import { until } from "../../test/wait.js";
@@ -10,6 +10,8 @@ import { Incoming } from "../src/device/incoming.js";
 import { Outgoing } from "../src/device/outgoing.js";
 import type { Session } from "../src/device/session.js";
 import { Sha256 } from "../src/files/sha256.js";
+import { fileFrom } from "../src/files/source.js";
+import { upload } from "../src/files/upload.js";
 import { directId, memory, userId, type Entry, type Message } from "../src/index.js";
 import { MessageCache } from "../src/store/message_cache.js";
 import { Writer } from "../src/store/writer.js";
@@ -43,6 +45,22 @@ test("a hash is padded rightly at any length", () => {
   for (let length = 0; length < 130; ++length) {
     const bytes = new Uint8Array(length);
     assert.equal(new Sha256().end(bytes), createHash("sha256").update(bytes).digest("hex"));
+  }
+});
+
+test("an upload has the right hash around each slice and part, and lets timers run", async t => {
+  let now = 0;
+  t.mock.method(performance, "now", () => now += 10);
+  const fetch = () => Promise.resolve(new Response('{"stored": true}'));
+  for (const size of [0, 1, 8191, 8192, 8193, 1 << 20, (1 << 20) + 1]) {
+    const bytes = randomBytes(size);
+    const read = (from: number, length: number) => Promise.resolve(bytes.subarray(from, from + length));
+    const file = fileFrom({ type: "", size, read });
+    let turns = 0;
+    const timer = setInterval(() => ++turns);
+    const { sha256 } = await upload(file, fetch).finally(() => clearInterval(timer));
+    assert.equal(sha256, createHash("sha256").update(bytes).digest("hex"));
+    assert.ok(size < 1 << 20 || turns > 10, `${turns} turns of the event loop`);
   }
 });
 

@@ -148,7 +148,8 @@ test("a device that comes back asks for the changes of its list, and drops remov
   await becomes(stored, ["b"]);
   await stores("3");
   third.close();
-  await answer((await node(3)).letIn([], ["changes", "exact_list"]), "3", { conversations: [row("d")], cursor: "4", too_old: true });
+  const fourth = (await node(3)).letIn([], ["changes", "exact_list"]);
+  await answer(fourth, "3", { conversations: [row("d")], cursor: "4", too_old: true });
   await becomes(stored, ["d"]);
 });
 

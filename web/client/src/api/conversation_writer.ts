@@ -98,10 +98,10 @@ export class ConversationWriter<Self> extends ConversationState<Self> {
 
   /** A mark without a seq is not stored, because it would cover the messages that come until it leaves. */
   async #read(seq: number | undefined): Promise<void> {
-    if (seq === undefined || !Number.isSafeInteger(seq))
+    if (!Number.isSafeInteger(seq))
       return void await this.chat.request("read", { conversation: this.id, seq: seq ?? 2 ** 50 });
-    if (seq > (this.row?.read ?? 0) || (seq >= 0 && this.row?.unread_from))
-      await this.chat.outbox.markRead(this.id, seq);
+    if (seq! > (this.row?.read ?? 0) || (seq! >= 0 && this.row?.unread_from))
+      await this.chat.outbox.markRead(this.id, seq!);
   }
 
   #enqueue(member: Entry["member"], fields: Entry["fields"], files?: Attachment[], handling?: FileHandling):

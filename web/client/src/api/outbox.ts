@@ -215,14 +215,15 @@ export class Outbox extends Emitter<{ change: Entry }> {
     const caller = this.#callers.get(key);
     this.#changed?.add(key);
     this.entries.delete(key);
-    this.queues.get(entry?.conversation ?? "")?.delete(key);
     this.#callers.delete(key);
     this.progress.delete(key);
     this.#uploads.release(key);
     if (entry?.files)
       this.#include(sweepCopies(this.#store));
-    if (entry)
+    if (entry) {
+      this.queues.get(entry.conversation)!.delete(key);
       this.emit("change", entry);
+    }
     if (stored)
       caller?.resolve(storedOf(stored));
     else

@@ -149,8 +149,9 @@ export class Cache {
 
   async #readAgain(conversation: string, seqs: number[]): Promise<void> {
     const isAll = seqs.includes(0);
-    const [messages, pins] = await Promise.all((["messages", "pins"] as const).map(async table =>
-      (await this.#store.read(table, conversation)).filter(x => isAll || seqs.includes(x.seq)))) as [Said[], Said[]];
+    const outdatedIn = async (table: "messages" | "pins") =>
+      (await this.#store.read(table, conversation)).filter(x => isAll || seqs.includes(x.seq)) as Said[];
+    const [messages, pins] = [await outdatedIn("messages"), await outdatedIn("pins")];
     const history = (fields: object) =>
       this.#request("history", { conversation, folded: true, with: ["people"], ...fields }) as Promise<HistoryPage>;
     for (let to = 0, more = isAll; more;) {
@@ -158,11 +159,10 @@ export class Cache {
       to = (page.messages[0]?.seq ?? 0) - 1;
       more = page.more && messages.some(x => x.seq <= to);
     }
-    await Promise.all([
-      ...messages.filter(x => !isAll || x.apart)
-        .map(x => history({ from: x.seq, to: x.seq, thread: x.apart && x.thread })),
-      pins[0] && this.#readPins(conversation),
-    ]);
+    await Promise.all(messages.filter(x => !isAll || x.apart)
+      .map(x => history({ from: x.seq, to: x.seq, thread: x.apart && x.thread })));
+    if (pins[0])
+      await this.#readPins(conversation);
     await this.messages.settled;
     // The pages have renewed the profiles of all whom they name. The others may have been erased.
     this.people.doubtful([...messages, ...pins].flatMap(namesIn)).forEach(name => this.people.forget(name));

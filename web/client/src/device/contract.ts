@@ -52,7 +52,7 @@ export interface DeviceEvents {
   state: State;
   /** In order. A new leader may repeat the last ones. `own`: this device wrote it. `previous`: the seq before it. */
   message: [message: Message, own: boolean, previous?: number];
-  /** Another deployment, incarnation or account answers, so seqs are used again. The value is `resets` of the identity. */
+  /** Another deployment, incarnation or account answers, so seqs are reused. The value is the identity's `resets`. */
   reset: number;
   /** The device has measured by how many microseconds the node's clock is ahead of its own. */
   skew: number;

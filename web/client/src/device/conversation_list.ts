@@ -9,7 +9,7 @@ import type { Session } from "./session.js";
 /** `row` is undefined if it was removed. */
 type OnChange = (id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined) => void;
 
-const isInTimeline = (x?: Message) => x?.type === "message" && !x.apart;
+export const isInTimeline = (x?: Message) => x?.type === "message" && !x.apart;
 
 export class ConversationList {
   /** The conversations whose rows must be read again. An empty id stands for any. */
@@ -25,12 +25,6 @@ export class ConversationList {
     this.#session = session;
     this.#onChange = onChange;
     this.rows = new Map(rows.map(row => [row.conversation, row]));
-  }
-
-  /** The message that a row of a page shows. An older node names only the last record. */
-  previewOf({ conversation, preview, last }: ListRow): Message | undefined {
-    const known = this.rows.get(conversation)?.last;
-    return this.#session.identity.exact ? preview : isInTimeline(last) || last?.seq === known?.seq ? last : known;
   }
 
   /** Takes a row of a page or of a row update. Few rows come with data, so none keeps it. */
@@ -102,7 +96,6 @@ export class ConversationList {
 
   clear(): void {
     this.rows.clear();
-    this.doubtful.clear();
     this.#recent = [];
   }
 

@@ -19,7 +19,7 @@ import { isSealed, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type { Fields, Frame, Gone, HistoryPage, ListPage, ListRow, Message, Profile } from "../wire/types.js";
 import { Cache } from "./cache.js";
 import type { Emit, Options, Upload } from "./contract.js";
-import { ConversationList } from "./conversation_list.js";
+import { ConversationList, isInTimeline } from "./conversation_list.js";
 import { readChanges } from "./list_changes.js";
 import { ReadMarks } from "./read_marks.js";
 import { Receiver } from "./receiver.js";
@@ -272,15 +272,17 @@ export class Device {
 
   /** A sealed conversation's row waits for its last message. That is missing if its key cannot be fetched now. */
   #onRow(row: ListRow): void {
-    const { conversation } = row;
-    const preview = this.#list.previewOf(row);
+    const { conversation, last } = row;
+    const { online, identity } = this.session;
+    const known = this.#list.rows.get(conversation)?.last;
+    // An older node names only the last record.
+    const preview = identity.exact ? row.preview : isInTimeline(last) || last?.seq === known?.seq ? last : known;
     const update = (last?: Message) => this.#list.update({ ...row, last });
-    const { online } = this.session;
     if (row.sealed || isSealed(preview))
       this.#sealed.add(conversation);
     if (this.#sealed.has(conversation))
       this.#rowsOpened = this.#rowsOpened.then(() => preview && this.#sealed.open(preview, conversation)).catch(ignore)
-        .then(last => online === this.session.online && update(last));
+        .then(opened => online === this.session.online && update(opened));
     else
       update(preview && this.#sealed.mark(preview, conversation));
   }

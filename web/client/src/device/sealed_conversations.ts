@@ -65,7 +65,7 @@ export class SealedConversations {
   async check(conversation: string): Promise<boolean> {
     if (!this.has(conversation) && !this.isPlain(conversation)) {
       // A service may never ask. Other refusals end when the user joins, or the chat begins.
-      const log = await this.#session.request("key_log", { conversation, after: Number.MAX_SAFE_INTEGER })
+      const log = await this.#session.request("key_log", { conversation, after: 2 ** 53 - 1 })
         .catch((error: ParleyError) => error.code === "forbidden" ? { epoch: 0 } : rethrowRetryable(error));
       if (log?.epoch)
         this.add(conversation);

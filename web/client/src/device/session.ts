@@ -176,7 +176,8 @@ export class Session {
     for (const record of recordsIn(value)) {
       const left = atTime(record, this.expiryTime());
       if (left !== record) {
-        Object.keys(record).forEach(key => Reflect.deleteProperty(record, key));
+        for (const key in record)
+          delete record[key as keyof typeof record];
         Object.assign(record, left);
       }
     }

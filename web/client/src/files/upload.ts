@@ -8,7 +8,7 @@ import { ParleyError, type Problem } from "../wire/errors.js";
 import { pick } from "../wire/messages.js";
 import type { FileRef, Picture, Recording } from "../wire/types.js";
 import { Sha256 } from "./sha256.js";
-import type { NamedBlob } from "./source.js";
+import { bytesAt, type NamedBlob } from "./source.js";
 
 export interface UploadOptions extends Picture, Recording {
   /** A small picture of the file, of up to 256 KiB. */
@@ -52,18 +52,18 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions
   const { name = "file", type, size } = file;
   const hash = new Sha256();
   let sha256 = "";
-  for (let at = 0, part = new ArrayBuffer(0), pausedAt = steadyTime(); !sha256; at += hashSliceBytes) {
+  for (let at = 0, part = new Uint8Array(), pausedAt = steadyTime(); !sha256; at += hashSliceBytes) {
     const from = at % partBytes;
     if (!from) {
       throwIfAborted(options.signal);
       options.onPrepare?.(at / (size || 1));
-      part = await file.slice(at, at + partBytes).arrayBuffer();
+      part = await bytesAt(file, at, partBytes);
     }
     const slice = part.slice(from, from + hashSliceBytes);
     if (at + hashSliceBytes < size)
-      hash.add(slice);
+      hash.add(slice.buffer);
     else
-      sha256 = hash.end(new Uint8Array(slice));
+      sha256 = hash.end(slice);
     if (steadyTime() - pausedAt > longestHashing && !isHidden()) { // The timers of a hidden page are late.
       await delay(0);
       pausedAt = steadyTime();

@@ -112,7 +112,7 @@ export class MessageCache {
 
   #replace(table: Table, before: Message[], after: Message[]): void {
     const [old, kept] = [new Set(before), new Set(after)];
-    before.forEach(x => kept.has(x) || this.#writer.write([table, x.conversation + x.seq]));
+    before.forEach(x => kept.has(x) || void this.#writer.write([table, x.conversation + x.seq]));
     after.forEach(x => old.has(x) ? this.#sweepFor(x) : this.#put(table, x));
   }
 

@@ -78,8 +78,9 @@ export function asStored({ attachments = [], ...x }: Content): Content {
 export const isOnlyForThread = (x: Content): boolean => !!x.thread && !x.also_in_room && !x.mention_all;
 
 /** Stands for the event of the user's own vote, which may come after the answer. */
-export const tallyEvent = (conversation: string, sender: string, target: number, tally: Tally): Message =>
-  ({ type: "event", aside: 1, seq: tally.seq, members: [] as string[], conversation, sender, target, tally }) as Message;
+export const tallyEvent = (conversation: string, sender: string, target: number, tally: Tally): Message => ({
+  type: "event", aside: 1, seq: tally.seq, members: [] as string[], conversation, sender, target, tally,
+}) as Message;
 
 /** A thread outlasts its root. */
 export const tombstone = (x: Message, why: Gone["why"]): Gone =>
