@@ -8,6 +8,8 @@ import 'package:parley_chat/parley_chat.dart';
 
 const features = 'store views grow growing background stall surrogates can cache outbox windows life';
 
+const contentFields = ['text', 'thread', 'mentions', 'reply_to', 'poll'];
+
 void write(Json line) => print(jsonEncode(line));
 
 Json describe(WindowState state) => {
@@ -18,6 +20,7 @@ Json describe(WindowState state) => {
         'key': x.key,
         'name': ?x.name,
         'receipt': ?x.receipt?.name,
+        'reacted': x.reacted,
         'refused': ?x.unsent?.refusal?.code,
         if (x.message case ContentMessage(files: [final file, ...])) 'file': file.name,
       },
@@ -60,7 +63,7 @@ class Adapter {
 
   Window windowOf(String to, Json x) => windows[(chat.idOf(to), x['thread'])] ??= chat.window(
     to,
-    pageSize: 20,
+    pageSize: x['size'] as int? ?? 20,
     thread: x['thread'] as int?,
     at: x['at'] as int?,
   )..states.listen((x) => write({'window': describe(x)}));
@@ -70,7 +73,7 @@ class Adapter {
 
   Future<Object?> carryOut(String name, Json x) async {
     final (to, seq) = (x['to'] as String? ?? '', x['seq'] as int? ?? 0);
-    final content = SendMessageBody(text: x['text'] as String?, thread: x['thread'] as int?);
+    final content = SendMessageBody.fromJson({for (final key in contentFields) key: ?x[key]});
     final key = '$name ${chat.idOf(to)}';
     switch (name) {
       case 'send':
@@ -80,7 +83,17 @@ class Adapter {
       case 'edit':
         return chat.edit(to, seq, content);
       case 'react':
-        return chat.react(to, seq, x['reaction'] as String);
+        return chat.react(to, seq, x['reaction'] as String, on: x['on'] != false);
+      case 'recall':
+        return chat.recall(to, seq);
+      case 'vote':
+        return chat.vote(to, seq, (x['options'] as List<Object?>).cast());
+      case 'retry':
+        await Future.wait([for (final x in await refusedIn(to)) chat.retry(x.key)]);
+      case 'outbox':
+        return {'waiting': (await chat.unsent.first).where((x) => x.refusal == null).length};
+      case 'close_window':
+        windows.remove((chat.idOf(to), x['thread']))?.close();
       case 'read':
         return chat.markRead(to, seq);
       case 'request':
@@ -159,11 +172,27 @@ Future<void> answer(Object? id, Future<Object?>? command) async {
   }
 }
 
+Future<Credentials> fetchToken(String url) async {
+  final client = HttpClient();
+  try {
+    final response = await (await client.getUrl(Uri.parse(url))).close();
+    if (response.statusCode != HttpStatus.ok) throw HttpException('the backend has answered ${response.statusCode}');
+    return Credentials.token(await utf8.decodeStream(response));
+  } finally {
+    client.close();
+  }
+}
+
 Future<void> main() async {
   Adapter? adapter;
   Future<void> open(Json x) async {
-    final (store, jwt) = (FileStore(Directory(x['store'] as String)), Credentials.jwt(x['jwt'] as String));
-    adapter = Adapter(await Chat.connect(x['url'] as String, x['user'] as String, store, login: (_) => jwt));
+    Future<Credentials> login(String device) async =>
+        x['tokens'] == null ? Credentials.jwt(x['jwt'] as String) : await fetchToken('${x['tokens']}/$device');
+    final store = FileStore(Directory(x['store'] as String));
+    final options = ChatOptions(maxBacklog: x['max_backlog'] as int? ?? 0);
+    adapter = Adapter(
+      await Chat.connect(x['url'] as String, x['user'] as String, store, login: login, options: options),
+    );
   }
 
   write({

@@ -4,11 +4,12 @@ import 'dart:io';
 
 import 'chat_tests.dart';
 import 'node.dart';
+import 'outbox_tests.dart';
 import 'store_tests.dart';
 import 'window_tests.dart';
 
 Future<void> main(List<String> arguments) async {
-  final all = {...storeTests, ...chatTests, ...windowTests}
+  final all = {...storeTests, ...chatTests, ...outboxTests, ...windowTests}
     ..removeWhere((claim, _) => !arguments.every(claim.contains));
   final node = await Node.start();
   var failed = 0;

@@ -1,9 +1,10 @@
 import 'dart:io';
 
-import 'package:parley_chat/parley_chat.dart';
+import 'package:parley_chat/flutter.dart';
 import 'package:parley_chat/src/generated/limits.dart';
 import 'package:parley_chat/src/ids.dart';
 
+import 'flutter_names.dart';
 import 'node.dart';
 
 OutgoingFile fileOf(List<int> bytes) => OutgoingFile('a.bin', () => Stream.value(bytes));
@@ -19,6 +20,20 @@ final Tests chatTests = {
       'Buy tea',
     ], workingDirectory: x.folder.path);
     expect([result.stdout, result.stderr], ['Buy tea\n', '']);
+  },
+  "flutter.dart leaves Flutter's names to Flutter": (x) async {
+    expect([Visibility(), Window(), (await x.phone()).window('@bob')].whereType<ChatWindow>().length, 1);
+    expect(PresenceVisibility.nobody, 'nobody');
+  },
+  'a long backlog is skipped, and a window still has it': (x) async {
+    final (room, texts) = (await x.room(), List.generate(8, (i) => '$i'));
+    var chat = await x.phone();
+    await chat.send(room, 'own');
+    await chat.close();
+    for (final text in texts) await x.write(room, text);
+    chat = await x.connect(x.ada, store: FileStore(x.folder), options: const ChatOptions(maxBacklog: 5));
+    await expectFailure('got 7', () => chat.onMessage((y) => throw 'got ${y.text}'));
+    await chat.window(room).shows(['own', ...texts]);
   },
   'ids are those of the manual': (x) async {
     expect(conversationId('bob', '@Eve'), '948b97b96c61ed3ee75dc4c3abf110cd');

@@ -19,6 +19,9 @@ Future<void> expectFailure(String words, FutureOr<Object?> Function() call) asyn
   if (!error.contains(words)) throw StateError('expected "$words", not $error');
 }
 
+HttpClient offlineClient() =>
+    HttpClient()..connectionFactory = (_, _, _) async => throw const SocketException('no network');
+
 extension Texts on WindowState {
   List<ContentMessage> get messages => [...rows.map((x) => x.message).whereType()];
   List<String?> get texts => [for (final x in messages) x.text];
@@ -91,12 +94,10 @@ class Scene {
 
   /// Opens ada's chat on the folder.
   Future<Chat> phone({bool isOffline = false, int cacheSize = 1000000}) {
-    HttpClient offline() =>
-        HttpClient()..connectionFactory = (_, _, _) async => throw const SocketException('no network');
     return connect(
       ada,
       store: FileStore(folder),
-      options: ChatOptions(cacheSize: cacheSize, createClient: isOffline ? offline : HttpClient.new),
+      options: ChatOptions(cacheSize: cacheSize, createClient: isOffline ? offlineClient : HttpClient.new),
     );
   }
 

@@ -1,3 +1,4 @@
+import 'dart:convert';
 import 'dart:io';
 import 'dart:isolate';
 
@@ -51,6 +52,26 @@ final Tests storeTests = {
     final folder = Directory('${x.folder.path}/a/b');
     await read(folder);
     expect(folder.statSync().modeString(), 'rwx------');
+  },
+  'a store of release 0.4.0 opens with its token, its cache and its outbox': (x) async {
+    File('test/store-0.4.0/journal').copySync(x.journal.path);
+    final token = (jsonDecode((await read(x.folder))['identity']!) as Json)['token'];
+    const offline = ChatOptions(createClient: offlineClient);
+    var chat = await Chat.connect(
+      x.node.url,
+      'old',
+      FileStore(x.folder),
+      login: (_) => throw 'asked',
+      options: offline,
+    );
+    expect('${(await chat.states.firstWhere((y) => y.error != null)).error}'.contains('no network'), true);
+    expect((await chat.window('@old').shows(['cached', 'unsent'])).rows.first.reacted, ['yes']);
+    expect((await chat.conversations.first).single.conversation.head, 2);
+    await chat.close();
+    expect((jsonDecode((await read(x.folder))['identity']!) as Json)['token'], token);
+    await x.node.backend('POST', 'users/@old/sessions');
+    chat = await x.connect('old', store: FileStore(x.folder));
+    await chat.window('@old').states.firstWhere((y) => y.texts.join() == 'unsent' && y.rows.single.message.seq == 1);
   },
   'the store of another user is refused and released': (x) async {
     await (await x.phone()).close();

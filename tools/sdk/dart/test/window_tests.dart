@@ -124,6 +124,17 @@ final Tests windowTests = {
     expect(state.rows.last.reacted, ['yes', 'no']);
     expect(state.messages.single.reactions, {'yes': 1, 'no': 1});
   },
+  'a room that the user has left shows its pins after a restart': (x) async {
+    final room = await x.room();
+    await x.node.backend('PUT', 'rooms/$room/pins/${await x.write(room, 'pinned')}');
+    await x.node.backend('DELETE', 'rooms/$room/members/@${x.ada}');
+    for (var i = 0; i < 2; ++i) {
+      final chat = await x.phone();
+      await chat.conversations.firstWhere((y) => y.isNotEmpty);
+      await chat.window(room).states.firstWhere((y) => y.pins.isNotEmpty);
+      await chat.close();
+    }
+  },
   'a confined user sees display names': (x) async {
     final room = await x.room();
     await (await x.connect(x.bob)).send(room, 'hello');

@@ -1,8 +1,11 @@
+import 'dart:math';
+
 import 'cached_conversation.dart';
 import 'conversation_list.dart';
 import 'entry.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart' hide ConversationList;
+import 'list_rows.dart';
 import 'live.dart';
 import 'outbox.dart';
 import 'pager.dart';
@@ -20,34 +23,49 @@ class Cache extends Live {
     rows.beforeCommit = _save;
     session.onLoggedOut = drop;
     _outbox.onUnchanged = (x) => _all[x.conversation]?.receiveUnchanged(x);
+    _outbox.onVoted = (x, tally) => _all[x.conversation]?.receiveTally(x.vote!.seq, tally);
   }
 
   final Rows rows;
   final bool preloads;
   late final people = People(session, rows);
-  late final list = ConversationList(session, rows, this, _outbox.writesToTimeline);
+  late final list = ConversationList(session, rows, this);
   var isStarted = false;
   final Outbox _outbox;
   final int _maxSize;
   final _all = <String, CachedConversation>{};
   final _unsaved = <CachedConversation>{};
+  var _loginTime = 0;
+  var _backlogEndsAt = 0; // Until then the node is taken to be pushing what the device has missed.
 
   /// Pruning makes room for a while.
   bool get _isCrowded => rows.cachedSize > _maxSize ~/ 5 * 4;
 
-  /// Each window refreshes its own conversation.
-  Iterable<CachedConversation> get _waiting => _all.values.where((x) => x.reader.isStale && x.pagers.isEmpty);
+  /// Each window refreshes its own conversation. History would only repeat a backlog that is being pushed.
+  Iterable<CachedConversation> get _waiting {
+    final hasBacklog = steadyTime() < _backlogEndsAt;
+    return _all.values.where((x) => x.reader.isStale && x.pagers.isEmpty && !(hasBacklog && x.reader.isBehind));
+  }
 
   @override
   bool get isStale => list.isCurrent && _waiting.isNotEmpty;
 
   CachedConversation of(String id) => _all[id] ?? _add(id, Extent());
 
-  /// Returns the last own message of each conversation that is on its way into the cache.
-  Iterable<Entry> lastPending() => {
-    for (final x in _all.values.expand((x) => x.extent.answered).followedBy(_outbox.all))
-      if (x.unsent.request == 'send' && !x.isRefused && !x.isFolded) x.conversation: x,
-  }.values;
+  /// Returns the last seq of a conversation that the list or a window may have shown.
+  int headOf(String id) => max(list[id]?.head ?? 0, _all[id]?.extent.head ?? 0);
+
+  /// Returns the own entries that are on their way into the cache, by conversation.
+  Map<String, List<Entry>> pending() {
+    final found = <String, List<Entry>>{};
+    for (final x in _all.values.expand((x) => x.extent.answered).followedBy(_outbox.all)) {
+      if (!x.isRefused && !x.isFolded) (found[x.conversation] ??= []).add(x);
+    }
+    return found;
+  }
+
+  Conversation readUpTo(Conversation row, int seq) =>
+      seq <= row.read ? row : row.readUpTo(seq, of(row.conversation).tail, session.me.user);
 
   @override
   void start() {
@@ -79,11 +97,19 @@ class Cache extends Live {
   @override
   void receive(ServerFrame frame) {
     if (session.isReset(frame)) drop();
-    if (frame.session != null && !(session.offers('changes') && list.hasCursor)) {
-      // Without a cursor nothing tells what was hidden or erased meanwhile.
-      for (final x in _all.values.where((x) => session.offers('changes') || x.pagers.isNotEmpty)) x.invalidate();
+    if (frame.session case final x?) {
+      _loginTime = x.time;
+      _all.values.where(_missesChanges).forEach((x) => x.invalidate());
     }
-    if (frame.message case final x?) of(x.conversation).receive(x);
+    if (frame.message case final x?) {
+      if (x.time < _loginTime) _backlogEndsAt = steadyTime() + gapTimeout;
+      of(x.conversation).receive(x);
+    }
+    if (frame.conversation case final x? when (x.next ?? 0) > 0) _find(x.conversation)?.receiveAnnouncement(x);
+    if (frame.conversations case final page? when frame.id == null) {
+      // Only the changes name a root whose reply has expired.
+      if (page.conversations.any((x) => _all[x.conversation]?.hasReplies == true)) list.doubt();
+    }
     if (frame.live case final x?) _all[x.conversation]?.receiveLive(x);
     if (frame.hidden case final x?) _all[x.conversation]?.hide(x.seqs);
     if (frame.sent case final x?) of(x.conversation).reach(x.seq);
@@ -102,18 +128,11 @@ class Cache extends Live {
 
   /// Takes a row of the node, which replaces [known] in the list.
   void note(Conversation row, Conversation? known) {
-    final x = preloads ? of(row.conversation) : _all[row.conversation];
+    final x = _find(row.conversation);
     if (x == null) return;
-    final hasMoved = x.extent.isLeft != (row.lastSeq > 0) || known != null && known.firstSeq != row.firstSeq;
-    x.extent
-      ..isLeft = row.lastSeq > 0
-      ..active = row.active;
     // An account may have been erased.
     if (row.revised == true) people.doubt(x.id, x.tail.records.values, [?known?.partner]);
-    if (row.revised == true || hasMoved) x.invalidate();
-    if (row.trimmed == true) x.trim(row.firstSeq);
-    x.reach((row.next ?? 0) > 0 ? row.next! - 1 : row.head);
-    if (x.extent.head > 0) list.takeLast(x.id, x.tail);
+    x.receiveRow(row, hasNewStay: known != null && row.firstSeq > max(known.firstSeq, row.keptFrom ?? 0));
   }
 
   void remove(String id) {
@@ -136,6 +155,12 @@ class Cache extends Live {
     session.changed.fire();
   }
 
+  CachedConversation? _find(String id) => preloads ? of(id) : _all[id];
+
+  /// Tells whether the list's changes may omit what was hidden or erased while the device was offline.
+  bool _missesChanges(CachedConversation x) =>
+      session.offers('changes') && !x.extent.isLeft ? !list.hasCursor : x.pagers.isNotEmpty;
+
   /// Writes changes as soon as the store is free.
   Future<void> _keepSaving() async {
     while (true) {
@@ -157,7 +182,6 @@ class Cache extends Live {
   CachedConversation _add(String id, Extent extent) =>
       _all[id] = CachedConversation(id, extent, session, rows, _outbox, (x) {
         if (_all[id] == x) _unsaved.add(x); // An answer may come after the removal.
-        list.takeLast(id, x.tail);
         session.changed.fire();
       });
 

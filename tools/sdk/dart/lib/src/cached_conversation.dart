@@ -36,11 +36,12 @@ class CachedConversation {
 
   Timeline get tail => _stored.tail;
   Timeline get pins => _stored.pins;
+  bool get hasReplies => timelines.any((x) => x.records.values.any((y) => y.replyCount > 0));
 
   void watch(Pager pager, {required bool hasPins}) {
     pagers.add(pager);
     reader.isUnchecked = true;
-    if (hasPins && !extent.keepsPins) extent.keepsPins = extent.needsPins = true;
+    if (hasPins && (!extent.keepsPins || extent.isLeft)) extent.keepsPins = extent.needsPins = true;
     changed();
   }
 
@@ -61,6 +62,35 @@ class CachedConversation {
     if (record case RevisionMessage(change: RevisionKind.recall)) _fold(record); // It does not wait for a gap.
     extent.wanted = max(extent.wanted, record.seq);
     extent.active = record.time;
+    advance();
+  }
+
+  void receiveRow(Conversation row, {required bool hasNewStay}) {
+    final hasMoved = hasNewStay || extent.isLeft != (row.lastSeq > 0);
+    extent
+      ..isLeft = row.lastSeq > 0
+      ..active = row.active;
+    if (hasMoved) extent.needsPage = true;
+    _catchUp(row.head, isSkipped: _session.skips(row.head - extent.head));
+    if (row.keptFrom case final first? when first > 1) trim(first);
+    if (extent.isLeft && pagers.isEmpty) return evict();
+    if (hasMoved || row.revised == true && row.revisedSeqs == null) return invalidate();
+    if (row.revisedSeqs case final seqs?) {
+      seqs.forEach(reader.outdate);
+      reader.doubtPins();
+      changed();
+    }
+  }
+
+  void receiveAnnouncement(Conversation row) {
+    if (row.trimmed == true) trim(row.firstSeq);
+    _catchUp(row.next! - 1, isSkipped: row.skipped == true);
+  }
+
+  void _catchUp(int seq, {required bool isSkipped}) {
+    reach(seq);
+    if (!isSkipped || extent.head == 0 || seq <= extent.head) return;
+    skipTo(seq);
     advance();
   }
 
@@ -86,7 +116,14 @@ class CachedConversation {
 
   /// The refusal of a repeated reaction tells of one that this device has not seen.
   void receiveUnchanged(Entry entry) {
-    own.noteReaction(entry.draft(_session.me), tail.head);
+    if (entry.draft(_session.me) case final RevisionMessage draft) {
+      _everywhere((timeline) => timeline.change(draft.target, (x) => x.withOwnReaction(draft)));
+    }
+    changed();
+  }
+
+  void receiveTally(int seq, Tally tally) {
+    _everywhere((timeline) => timeline.change(seq, (x) => x.tallied(tally, isOwn: true)));
     changed();
   }
 
@@ -101,6 +138,7 @@ class CachedConversation {
   void hide(List<int> seqs) {
     for (final seq in seqs) {
       _early.remove(seq);
+      if (seq > tail.head) reader.outdate(seq); // Its push may still come.
       extent.answered.removeWhere((x) => x.sent?.seq == seq);
       _everywhere((timeline) => timeline.change(seq, (x) => x.erased(why: TombstoneWhy.hidden)));
     }
@@ -113,12 +151,13 @@ class CachedConversation {
     changed();
   }
 
-  /// Drops messages and pins, and reads them again. Windows show theirs until then.
+  /// Reads all messages and pins again. They stay until their replacements have come.
   void invalidate() {
-    _early.clear();
-    _empty();
-    extent.needsPage = pagers.isNotEmpty || !extent.isLeft;
-    extent.needsPins = extent.keepsPins && extent.needsPage;
+    reader
+      ..voidAnswers()
+      ..doubtPins();
+    final end = max(tail.head, extent.wanted);
+    if (tail.from <= end) extent.doubted = end;
     for (final x in pagers) x.doubt();
     changed();
   }
@@ -128,6 +167,7 @@ class CachedConversation {
     tail.head = max(tail.head, extent.wanted);
     _early.clear();
     _empty();
+    pins.records.clear();
     extent.answered.clear();
     extent.needsPage = extent.keepsPins = extent.needsPins = false;
     changed();
@@ -136,10 +176,13 @@ class CachedConversation {
   /// Forgets all seqs, also in windows.
   void reset() {
     tail.head = extent.wanted = 0;
-    extent.reacted.clear();
-    extent.answered.clear();
+    final keepsPins = extent.keepsPins;
+    evict();
+    extent
+      ..needsPage = true
+      ..keepsPins = keepsPins;
+    reader.doubtPins();
     live.clear();
-    invalidate();
     for (final x in pagers) x.restart();
   }
 
@@ -206,8 +249,8 @@ class CachedConversation {
     reader.voidAnswers();
     tail.records.clear();
     tail.from = tail.head + 1;
-    pins.records.clear();
     extent.outdated.clear();
+    extent.doubted = 0;
   }
 
   /// Erases what has had its time, and lets the next commit call [save].

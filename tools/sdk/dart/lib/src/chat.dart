@@ -1,10 +1,10 @@
 import 'dart:async';
 import 'dart:io';
+import 'dart:math';
 
 import 'cache.dart';
 import 'chat_options.dart';
 import 'chat_state.dart';
-import 'conversation_list.dart';
 import 'entry.dart';
 import 'exceptions.dart';
 import 'generated/limits.dart';
@@ -26,6 +26,7 @@ import 'read_marks.dart';
 import 'rows.dart';
 import 'sealed_conversations.dart';
 import 'session.dart';
+import 'shown_list.dart';
 import 'store.dart';
 import 'tasks.dart';
 import 'uploads.dart';
@@ -73,6 +74,7 @@ final class Chat {
   }) async {
     final address = nodeAddress(url) ?? (throw ArgumentError.value(url, 'url', 'must be http://HOST or https://HOST'));
     RangeError.checkNotNegative(options.cacheSize, 'cacheSize');
+    RangeError.checkValueInInterval(options.maxBacklog, 0, (1 << 31) - 1, 'maxBacklog');
     final tasks = Tasks();
     Rows? rows;
     try {
@@ -118,8 +120,8 @@ final class Chat {
 
   /// The user's list: pinned conversations first, and then the most recent. It begins with the cache.
   late final Stream<List<ListRow>> conversations = _follow(() {
-    final list = (_cache..start()).list;
-    return Shown(_session, [], () => list.isKnown || _session.isUnreachable ? list.items(_marks.waiting) : null);
+    final list = ShownList(_cache..start(), _marks.waiting);
+    return Shown(_session, [], () => _cache.list.isKnown || _session.isUnreachable ? list.items() : null);
   });
 
   /// Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use.
@@ -201,7 +203,7 @@ final class Chat {
 
   /// Copies the files into the outbox, and throws what that throws. The message's row in a window has the progress.
   Future<Queued<Sent>> sendFile(String to, List<OutgoingFile> files, {SendMessageBody? content}) =>
-      _tasks(() => _outbox.add(idOf(to), 'send', {...?content?.json, 'to': to}, [...files]));
+      _tasks(() => _add(to, 'send', {...?content?.json, 'to': to}, [...files]));
 
   Future<Queued<Sent>> edit(String to, int seq, SendMessageBody content) => _revise(to, seq, 'edit', content.json);
 
@@ -210,11 +212,20 @@ final class Chat {
   Future<Queued<Sent>> react(String to, int seq, String reaction, {bool on = true}) =>
       _revise(to, seq, on ? 'react' : 'unreact', {'reaction': reaction});
 
+  /// Replaces the user's vote in a poll. Options count from 0, and an empty list takes the vote back.
+  Future<Queued<Tally>> vote(String to, int seq, List<int> options) => _tasks(() {
+    checkPositive('seq', seq);
+    return _add(to, 'vote', {'conversation': to, 'seq': seq, 'options': options});
+  });
+
   Future<Queued<void>> markRead(String to, int seq) =>
       _tasks(() => _marks.add(idOf(to), RangeError.checkNotNegative(seq, 'seq')));
 
   /// Takes an entry of [unsent] back, and ends it with `cancelled`. Returns false if its request has left.
   Future<bool> cancel(int key) => _tasks(() => _outbox.cancel(key));
+
+  /// Sends a refused entry of [unsent] again, after all others. Returns false if it is not refused, or as `restored`.
+  Future<bool> retry(int key) => _tasks(() => _outbox.retry(key));
 
   /// Removes an entry of [unsent] that the node has refused.
   Future<void> discard(int key) => _tasks(() => _outbox.discard(key));
@@ -292,8 +303,18 @@ final class Chat {
 
   Future<Queued<Sent>> _revise(String to, int seq, String change, Json fields) => _tasks(() {
     checkPositive('seq', seq);
-    return _outbox.add(idOf(to), 'revise', {...fields, 'conversation': to, 'target': seq, 'change': change}, []);
+    return _add(to, 'revise', {...fields, 'conversation': to, 'target': seq, 'change': change});
   });
+
+  Future<Queued<T>> _add<T extends Model>(
+    String to,
+    String request,
+    Json fields, [
+    List<OutgoingFile> files = const [],
+  ]) {
+    final id = idOf(to);
+    return _outbox.add(id, request, fields, files, max(_inbox.headOf(id), _cache.headOf(id)) + 1);
+  }
 
   /// Has each value that is not null.
   Stream<T> _follow<T extends Object>(Shown<T?> Function() open) => Stream.multi((listener) {

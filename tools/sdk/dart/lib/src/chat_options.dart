@@ -3,7 +3,13 @@ import 'dart:io';
 import 'generated/limits.dart';
 
 final class ChatOptions {
-  const ChatOptions({this.label, this.kind, this.cacheSize = defaultCacheSize, this.createClient = HttpClient.new});
+  const ChatOptions({
+    this.label,
+    this.kind,
+    this.cacheSize = defaultCacheSize,
+    this.maxBacklog = 0,
+    this.createClient = HttpClient.new,
+  });
 
   /// The name of the device in the user's list of devices.
   final String? label;
@@ -13,6 +19,11 @@ final class ChatOptions {
 
   /// The greatest size of all cached messages, in characters of JSON. With 0 the store gets no cache.
   final int cacheSize;
+
+  /// The device skips what it has missed of a conversation if that is more records than this. With 0 it skips nothing.
+  ///
+  /// Windows read skipped messages from history, but `onRecord` and `onMessage` never get them.
+  final int maxBacklog;
 
   /// Returns a new client with the app's own certificates or proxy. The chat closes it.
   final HttpClient Function() createClient;

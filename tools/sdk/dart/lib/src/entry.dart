@@ -8,19 +8,19 @@ import 'rows.dart';
 import 'sealed_conversations.dart';
 import 'session.dart';
 
-/// A message or a revision that the node has not stored.
+/// A message, a revision or a vote that the node has not stored.
 final class Unsent extends Model {
   const Unsent.fromJson(super.json);
 
   int get key => json['key'] as int;
   String get conversation => json['conversation'] as String;
 
-  /// The name of the request: `send` or `revise`.
+  /// The name of the request: `send`, `revise` or `vote`.
   String get request => json['request'] as String;
   Json get fields => json['fields'] as Json;
   String? get text => fields['text'] as String?;
 
-  /// The node has refused it while no call was waiting. It stays until `Chat.discard`.
+  /// The node has refused it while no call was waiting. It stays until `Chat.retry` or `Chat.discard`.
   ErrorInfo? get refusal => json['refusal'] == null ? null : ErrorInfo.fromJson(json['refusal'] as Json);
 }
 
@@ -55,6 +55,8 @@ class Entry {
       counter = x['counter'] as int? ?? 0,
       tried = x['tried'] as int? ?? 0,
       written = x['written'] as int,
+      retried = x['retried'] as int?,
+      unseenFrom = x['unseenFrom'] as int?,
       copies = readList(x['copies'], (x) => x as String),
       isFolded = x['isFolded'] == true,
       sent = x['sent'] == null ? null : Sent.fromJson(x['sent'] as Json);
@@ -65,6 +67,12 @@ class Entry {
   int tried;
   final int written;
 
+  /// The entry's place in the outbox after a retry.
+  int? retried;
+
+  /// The first seq that the device lacked when the entry was written.
+  int? unseenFrom;
+
   /// The names of the copies of its first attachments.
   final List<String> copies;
 
@@ -72,6 +80,7 @@ class Entry {
   bool isFolded;
   Sent? sent;
 
+  (Unsent, Sent?, Message)? _drafted;
   var isCopying = false;
   var failures = 0;
   Http? upload;
@@ -80,6 +89,11 @@ class Entry {
   late final int key = unsent.key;
   late final String conversation = unsent.conversation;
 
+  int get order => retried ?? key;
+  ({int seq, List<int> options})? get vote => unsent.request != 'vote'
+      ? null
+      : (seq: unsent.fields['seq'] as int, options: readList(unsent.fields['options'], (x) => x as int));
+  bool get namesSeq => unsent.request != 'send' || (unsent.fields['reply_to'] ?? unsent.fields['thread'] ?? 0) != 0;
   ClientId get clientId => ClientId.fromJson({'device': device, 'counter': '$counter'});
   bool get isPlain => hasPlainContent(unsent.request, unsent.fields);
   bool get isRefused => unsent.refusal != null;
@@ -91,10 +105,15 @@ class Entry {
     'fields': {...unsent.fields, 'attachments': files},
   });
 
-  void change(Json changes) => unsent = Unsent.fromJson(patched(unsent.json, fieldsOf(changes)));
+  void change(Json changes) => unsent = Unsent.fromJson(patched(unsent.json, {...changes, ...fieldsOf(changes)}));
 
   /// Returns the record that the node will probably make of the entry.
   Message draft(Identity me) {
+    if (!identical(_drafted?.$1, unsent) || !identical(_drafted?.$2, sent)) _drafted = (unsent, sent, _draft(me));
+    return _drafted!.$3;
+  }
+
+  Message _draft(Identity me) {
     final content = SendMessageBody.fromJson(unsent.fields);
     final files = [
       for (final x in [?content.file, ...attachments]) {'type': '', 'sha256': '', ...x.json}..remove('thumbnail'),
@@ -103,7 +122,7 @@ class Entry {
     return Message.fromJson(
       patched(content.json, {
         if (content.location case final x?) 'location': {'label': '', ...x.json},
-        'type': unsent.request == 'send' ? 'message' : 'revision',
+        'type': const {'send': 'message', 'revise': 'revision'}[unsent.request] ?? 'vote',
         'conversation': conversation,
         'seq': sent?.seq ?? 0,
         'ordinal': 0,
@@ -124,6 +143,8 @@ class Entry {
     'counter': counter,
     'tried': tried,
     'written': written,
+    'retried': ?retried,
+    'unseenFrom': ?unseenFrom,
     'copies': copies,
     'isFolded': isFolded,
     'sent': ?sent,

@@ -38,7 +38,10 @@ class HistoryReader {
   bool get _mustAsk => extent.needsPage || isUnchecked;
   bool get isBehind => _mustAsk || extent.head < extent.wanted;
   bool get _isDue => _mustAsk || isBehind && gapClosesAt <= steadyTime();
-  bool get isStale => _isDue || extent.needsPins || extent.outdated.isNotEmpty;
+
+  /// It waits for the missing pushes, because they have each message as it was written.
+  bool get _mustRenew => !isBehind && (extent.doubted > 0 || extent.outdated.isNotEmpty);
+  bool get isStale => _isDue || extent.needsPins || _mustRenew;
 
   /// Applies a change to the pages that are on their way.
   void overtake(void Function(Timeline) change) {
@@ -53,7 +56,7 @@ class HistoryReader {
   }
 
   void outdate(int? seq) {
-    if (seq == null || _readers.isEmpty && !_conversation.timelines.any((x) => x.records.containsKey(seq))) return;
+    if (seq == null || seq <= tail.head && _readers.isEmpty && _known(seq) == null) return;
     ++_outdatings;
     extent.outdated.add(seq);
   }
@@ -71,46 +74,53 @@ class HistoryReader {
     return found;
   }
 
+  Message? _known(int seq) => _conversation.timelines.map((x) => x.records[seq]).nonNulls.firstOrNull;
+
+  /// No message needs the records that follow the head.
+  bool get _hasNoUse => tail.records.isEmpty && (_conversation.pagers.isEmpty || tail.head == 0);
+
   Future<void> _refresh() async {
-    final hasNoUse = tail.records.isEmpty && (_conversation.pagers.isEmpty || tail.head == 0);
     final gap = extent.wanted - tail.head;
     if (_isDue) {
-      await (hasNoUse || gap > maxCachedMessages || extent.needsPage && gap <= 0 ? _readEnd() : _readOn());
+      await (_hasNoUse || gap > maxCachedMessages || extent.needsPage && gap <= 0 ? _readEnd() : _readOn());
     } else if (extent.needsPins) {
       await _readPins();
-    } else if (extent.outdated.firstOrNull case final seq?) {
-      await _readAgain(seq);
+    } else if (_mustRenew) {
+      await (extent.doubted > 0 ? _readDoubted() : _readAgain(extent.outdated.first));
     }
     _conversation.advance();
   }
 
   Future<void> _readEnd() async {
-    final (wanted, found) = (extent.wanted, Timeline.unbounded());
+    final (wanted, found) = (max(extent.wanted, tail.head), Timeline.unbounded());
     final answer = await _ask({'back': true, 'limit': cachedPage}, found);
     if (answer == null) return;
     if (answer.hasMore) found.from = answer.records.first.seqBefore + 1;
     found.head = _endOf(answer, wanted);
     extent.needsPage = false;
-    if (tail.head > 0 && found.from <= tail.head + 1) {
-      _conversation.appendAll(answer.records, found.head);
-    } else if (found.head > tail.head) {
+    if (found.head > tail.head && (_hasNoUse || found.from > tail.head + 1)) {
       _conversation.own.recognise(answer.records);
       _conversation.skipTo(found.head);
+    } else if (found.head > tail.head) {
+      _conversation
+        ..appendAll(answer.records, found.head)
+        ..invalidate(); // The page lacks the revisions of earlier messages.
     }
     _conversation.extend(found);
     _noteEnd(wanted);
   }
 
+  /// Reads the records that were not pushed, with revisions and thread-only replies.
   Future<void> _readOn() async {
     final wanted = extent.wanted;
-    final answer = await _ask({'from': tail.head + 1, 'limit': page}, Timeline.unbounded());
+    final answer = await _ask({'from': tail.head + 1, 'limit': page}, Timeline.unbounded(), folded: false);
     if (answer == null) return;
-    _conversation.appendAll(answer.records, _endOf(answer, wanted));
+    _conversation.appendAll(answer.records, answer.hasMore ? answer.records.last.seq : _endOf(answer, wanted));
     answer.hasMore ? isUnchecked = true : _noteEnd(wanted);
   }
 
   /// `head` may name a message that came after the request. [wanted] was known before it.
-  int _endOf(_Page answer, int wanted) => answer.records.lastOrNull?.seq ?? min(answer.head, wanted);
+  int _endOf(_Page answer, int wanted) => max(answer.records.lastOrNull?.seq ?? 0, min(answer.head, wanted));
 
   /// History may lag behind a push for a moment, and never reaches a seq that the user may not read.
   void _noteEnd(int wanted) {
@@ -132,27 +142,46 @@ class HistoryReader {
     extent.needsPins = _pinEvents != before;
   }
 
+  Future<void> _readDoubted() async {
+    final end = min(extent.doubted, tail.head);
+    if (tail.from <= end) {
+      final found = await read(tail.from, end, page, back: true);
+      if (found == null) return;
+      for (final x in [tail, ..._conversation.pagers.map((x) => x.timeline)]) {
+        if (x.thread == null) x.renew(found);
+      }
+      extent.doubted = found.from - 1;
+    }
+    if (min(extent.doubted, tail.head) < tail.from) extent.doubted = 0;
+  }
+
   Future<void> _readAgain(int seq) async {
-    final before = _outdatings;
-    final found = await read(seq, seq, 1);
-    if (found == null) return;
+    final (before, found) = (_outdatings, Timeline(seq, seq));
+    if (await _ask({'from': seq, 'to': seq}, found, folded: _known(seq)?.apart != true) == null) return;
     for (final x in _conversation.timelines) x.change(seq, (old) => found.records[seq] ?? old);
     if (_outdatings == before) extent.outdated.remove(seq);
   }
 
   /// Puts a page into [found], with the changes that have overtaken it. A refusal is an empty page.
-  Future<_Page?> _ask(Json fields, Timeline found) async {
+  Future<_Page?> _ask(Json fields, Timeline found, {bool folded = true}) async {
+    final isFolded = folded && _session.isExact;
     final (before, changes) = (_epoch, <_Change>[]);
     final HistoryPage? answer;
     _readers.add(changes);
     try {
-      answer = await _session.history(_conversation.id, {...fields, if (_session.offers('apps')) 'shared': true});
+      answer = await _session.history(_conversation.id, {
+        ...fields,
+        if (isFolded) 'folded': true,
+        if (_session.offers('apps')) 'shared': true,
+      });
     } finally {
       _readers.remove(changes);
     }
     if (_epoch != before) return null;
     if (answer == null) return (records: <Message>[], hasMore: false, head: 0);
-    final records = answer.messages..forEach(found.put);
+    final records = answer.messages;
+    // Only folded history has the user's reactions.
+    for (final x in records) found.put(isFolded ? x : x.withOwnReactions(_known(x.seq)?.reacted ?? []));
     for (final change in changes) change(found);
     if (answer.first > 0) _conversation.trim(answer.first);
     _conversation.own.recognise(records.where((x) => x.seq <= tail.head));

@@ -46,18 +46,20 @@ class _Position {
 /// A push is acknowledged once the store has the conversation's head. Whatever lies between the last handled
 /// message and that head can be read from history, so the buffer may drop it.
 class Inbox {
-  Inbox(this._session, this._rows) : _positions = _rows.load(RowKeys.cursor, _Position.new) {
+  Inbox(this._session, this._rows) {
+    final stored = _rows.load(RowKeys.cursor, _Position.new).entries.toList();
+    _positions.addEntries(stored..sort((a, b) => a.value.latest - b.value.latest));
     _due.addEntries(_positions.entries.where((x) => x.value.head > x.value.handled));
     _session.listeners.add(_receive);
     _session.resume = () => [
       for (final x in _positions.entries)
         if (x.value.handled > 0) _cursorOf(x.key, x.value.head),
-    ].reversed.take(maxCursors).toList();
+    ].reversed.take(maxResumed).toList();
   }
 
   final Session _session;
   final Rows _rows;
-  final Map<String, _Position> _positions; // The most recent one is last.
+  final _positions = <String, _Position>{}; // The most recent one is last.
   final _due = <String, _Position>{}; // They take turns.
   final _live = Queue<Message>();
   final _pushed = <String, int>{}; // The highest seqs of this connection.
@@ -65,6 +67,8 @@ class Inbox {
   late final _changed = Wakeup(_session.tasks);
   var _gathered = 0; // The messages since the last acknowledgement.
   var _buffered = 0;
+
+  int headOf(String id) => _positions[id]?.head ?? 0;
 
   /// Returns the next message, and the same one until it is [handled].
   Future<Message> peek() async {
@@ -162,7 +166,7 @@ class Inbox {
     }
     if (frame.conversation case Conversation(conversation: final id, :final next?) when next > 0) {
       _offer(id, next);
-      _reach(id, next - 1);
+      _reach(id, next - 1, isSkipped: frame.conversation?.skipped == true);
     }
     if (frame.change case final change? when change.seq > 0) _reach(change.room, change.seq);
     if (frame.welcome != null) {
@@ -197,8 +201,12 @@ class Inbox {
   }
 
   /// The conversation goes up to [head], and what is missing up to there is not pushed.
-  void _reach(String id, int head) {
+  void _reach(String id, int head, {bool isSkipped = false}) {
     final x = _touch(id);
+    if (isSkipped || x.head > 0 && _session.skips(head - x.head)) {
+      while ((x.buffer.firstKey() ?? head + 1) <= head) _pass(x, x.buffer.firstKey()!);
+      x.handled = max(x.handled, head);
+    }
     x.head = max(x.head, head);
     if (head > x.handled) x.readAt = 0;
     _save(id, x);
@@ -240,7 +248,7 @@ class Inbox {
     var end = x.gapEnd(isBeforeStart && x.start > 0 ? min(x.head, x.start - 1) : x.head);
     try {
       final found = await _session.history(id, {
-        'from': x.handled + 1,
+        'from': isBeforeStart && _session.skips(end) ? end - _session.maxBacklog + 1 : x.handled + 1,
         'to': end,
         'limit': _buffered < maxBuffered ? page : smallPage,
         if (isBeforeStart) 'since': max(_session.me.since, x.latest + 1),

@@ -11,6 +11,8 @@ import 'window_state.dart';
 
 /// The cursors of the furthest other member, and a setting of the room.
 extension type Marks(Json json) {
+  Marks.of(Rows rows, String id) : this(rows.get(RowKeys.members + id) ?? {});
+
   int get delivered => json['delivered'] as int? ?? 0;
   int get read => json['read'] as int? ?? 0;
   bool get keepsThreadsApart => json['threadsApart'] == true;
@@ -32,7 +34,7 @@ class Members extends Live {
   final _names = <String, String>{}; // By the users' ids.
   final _typingUntil = <String, int>{};
 
-  Marks get marks => Marks(_rows.get(RowKeys.members + _id) ?? {});
+  Marks get marks => Marks.of(_rows, _id);
 
   @override
   bool get isStale => _doubt.isRaised;

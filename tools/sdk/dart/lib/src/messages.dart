@@ -36,6 +36,10 @@ extension Folding on Message {
   int? get expiry => this is TombstoneMessage ? null : json['expires'] as int?;
   int? get threadRoot => this is ContentMessage ? json['thread'] as int? : null;
   int get replyCount => json['replies'] as int? ?? 0;
+  List<String> get reacted => switch (this) {
+    ContentMessage(:final ownReactions?, :final reactions?) => [...ownReactions.where(reactions.containsKey)],
+    _ => const [],
+  };
   bool get isNeverShown => aside != null || json['event_kind'] == EventKind.membersChanged;
   bool get mayBeApart => threadRoot != null && json['also_in_room'] != true && json['mention_all'] != true;
 
@@ -76,16 +80,51 @@ extension Folding on Message {
     };
   }
 
-  /// Returns the poll after a vote or its end. The event's `chosen` is that of its sender.
-  Message tallied(EventMessage event, String user) {
-    final (old, next) = (this, event.tally);
+  Message withOwnReactions(Iterable<String> names) =>
+      this is ContentMessage ? copy({'own_reactions': names.isEmpty ? null : names.toList()}) : this;
+
+  /// Notes a revision by the user, if it is a reaction.
+  Message withOwnReaction(RevisionMessage x) => switch (x.change) {
+    RevisionKind.react => withOwnReactions({...reacted, ?x.reaction}),
+    RevisionKind.unreact => withOwnReactions(reacted.where((y) => y != x.reaction)),
+    _ => this,
+  };
+
+  /// Returns the poll after a vote or its end. The tally's `chosen` is that of the voter.
+  Message tallied(Tally? next, {required bool isOwn}) {
+    final old = this;
     if (old is! ContentMessage || next == null || next.seq <= (old.tally?.seq ?? 0)) return this;
     return copy({
-      'tally': patched(next.json, {if (event.sender != user) 'chosen': old.tally?.chosen}),
+      'tally': patched(next.json, {if (!isOwn) 'chosen': old.tally?.chosen}),
     });
+  }
+
+  /// Returns the poll as it will be once the node has the user's vote.
+  Message voted(List<int> options) {
+    final old = this;
+    if (old is! ContentMessage || old.poll == null || old.tally?.ended == true) return this;
+    final (tally, before) = (old.tally, old.tally?.chosen ?? []);
+    int gain(bool Function(List<int>) counts) => (counts(options) ? 1 : 0) - (counts(before) ? 1 : 0);
+    final counts = tally?.counts ?? List.filled(old.poll!.options.length, 0);
+    final next = Tally(
+      counts: [for (final (i, count) in counts.indexed) count + gain((x) => x.contains(i))],
+      voters: (tally?.voters ?? 0) + gain((x) => x.isNotEmpty),
+      seq: tally?.seq ?? 0,
+      chosen: options.isEmpty ? null : ({...options}.toList()..sort()),
+    );
+    return copy({'tally': next.json});
   }
 
   /// Returns the root of a thread after a reply, which history may have counted already.
   Message withReply(int reply) =>
       reply > (json['last_reply'] as int? ?? 0) ? copy({'replies': replyCount + 1, 'last_reply': reply}) : this;
+}
+
+extension Drafting on RevisionMessage {
+  /// Returns the record that the node will make of a waiting revision of [target].
+  RevisionMessage after(ContentMessage target) {
+    final others = (target.reactions?[reaction] ?? 0) - (target.reacted.contains(reaction) ? 1 : 0);
+    final count = others + (change == RevisionKind.react ? 1 : 0);
+    return RevisionMessage.fromJson({...json, 'seq': (target.edited ?? target.seq) + 1, 'count': count});
+  }
 }

@@ -15,15 +15,19 @@ import 'session.dart';
 import 'tasks.dart';
 import 'uploads.dart';
 
+const _restored = RefusedException('restored', 'the node was restored, so the seq may be that of another message');
+
 bool _isTransient(ParleyException e) => e.isRetryable && !(e.code == 'too_fast' && e.retryAfterMs > longestWait);
 
 /// Sends each entry until it is stored or refused for good (docs/build/clients.md, "Sending").
 class Outbox {
-  Outbox(this._session, this._rows, this._sealed, this._uploads, this._onStored)
-    : _entries = {for (final x in _rows.load(RowKeys.outbox, Entry.new).values) x.key: x} {
-    _lastKey = _entries.keys.lastOrNull ?? 0;
+  Outbox(this._session, this._rows, this._sealed, this._uploads, this._onStored) {
+    for (final x in _rows.load(RowKeys.outbox, Entry.new).values.toList()..sort((a, b) => a.order - b.order)) {
+      _entries[x.key] = x;
+      _lastKey = x.order;
+    }
     _session.listeners.add((frame) {
-      if (_session.isReset(frame)) _refuseRevisions();
+      if (_session.isReset(frame)) _forgetSeqs();
       if (frame.session == null) return;
       _endUploads(); // Their network may be gone.
       _pump();
@@ -36,16 +40,17 @@ class Outbox {
   }
 
   void Function(Entry) onUnchanged = (_) {};
+  void Function(Entry, Tally) onVoted = (_, _) {};
   final Session _session;
   final Rows _rows;
   final SealedConversations _sealed;
   final Uploads _uploads;
   final void Function(Entry, Sent) _onStored;
-  final Map<int, Entry> _entries;
+  final _entries = <int, Entry>{};
   final _inFlight = <int>{};
   final _paused = <String>[]; // The conversations that wait after an error, or to learn whether they are sealed.
   final _askedOn = <String, Connection>{}; // A refusal holds only for the entries that are waiting.
-  final _outcomes = <int, Outcome<Sent>>{};
+  final _outcomes = <int, Outcome<Model>>{};
   var _lastKey = 0;
 
   Tasks get _tasks => _session.tasks;
@@ -60,16 +65,23 @@ class Outbox {
   ];
 
   /// The entry takes its place at once, and is durable when this returns.
-  Future<Queued<Sent>> add(String id, String request, Json fields, List<OutgoingFile> files) async {
+  Future<Queued<T>> add<T extends Model>(
+    String id,
+    String request,
+    Json fields,
+    List<OutgoingFile> files,
+    int? unseenFrom,
+  ) async {
     if (_entries.length >= maxOutbox)
       throw const RefusedException('outbox_full', '$maxOutbox messages are waiting', isRetryable: true);
-    final key = _lastKey = max(_lastKey + 1, _session.now()); // The cache may have keys of an earlier chat.
+    final key = _nextKey();
     final entry = _entries[key] = Entry({
       'unsent': {'key': key, 'conversation': id, 'request': request, 'fields': fieldsOf(fields)},
       'written': _session.now(),
+      'unseenFrom': unseenFrom,
       'copies': [for (final _ in files) copyPrefix + randomWord()],
     });
-    final outcome = _outcomes[key] = Outcome(() => _tasks.spawn(() => discard(key)));
+    final outcome = _outcomes[key] = Outcome<T>(() => _tasks.spawn(() => discard(key)));
     _session.changed.fire();
     if (files.isNotEmpty) await _copy(entry, files);
     _save(entry);
@@ -94,6 +106,23 @@ class Outbox {
     if (_entries[key]?.isRefused == true) await cancel(key);
   }
 
+  /// Puts a refused entry at the end, where it gets a new counter. Returns false for any other entry.
+  Future<bool> retry(int key) async {
+    final entry = _entries[key];
+    if (entry == null || !entry.isRefused || entry.unsent.refusal?.code == _restored.code) return false;
+    _entries.remove(key);
+    _entries[key] = entry
+      ..change({'refusal': null})
+      ..retried = _nextKey()
+      ..device = ''
+      ..uploadedOn = null;
+    _save(entry);
+    _session.changed.fire();
+    _pump();
+    await _rows.commit();
+    return true;
+  }
+
   /// Forgets all entries before a logout.
   void clear() {
     _endUploads();
@@ -102,11 +131,8 @@ class Outbox {
 
   void markFolded(Entry entry) => _save(entry..isFolded = true);
 
-  /// Tells whether entries wait for the conversation, and none of them can be `apart`.
-  bool writesToTimeline(String id) {
-    final waiting = entriesOf(id).where((x) => !x.isRefused).map((x) => x.unsent);
-    return waiting.isNotEmpty && waiting.every((x) => x.request == 'send' && x.fields['thread'] == null);
-  }
+  /// The cache may have keys of an earlier chat.
+  int _nextKey() => _lastKey = max(_lastKey + 1, _session.now());
 
   void _pump() {
     final connection = _session.online;
@@ -122,8 +148,9 @@ class Outbox {
         _pause(id, () => _ask(connection, id));
         continue;
       }
-      // A later entry must not overtake a file that has to be uploaded again.
-      if (entry.copies.isNotEmpty) blocked.add(id);
+      // A later entry must not overtake a file that has to be uploaded again. A vote has no counter, so it goes alone.
+      if (entry.copies.isNotEmpty || entry.vote != null) blocked.add(id);
+      if (entry.vote != null && counters.containsKey(id)) continue;
       if (entry.isCopying || entry.upload != null) continue;
       if (!_inFlight.contains(entry.key)) {
         if (entry.copies.isNotEmpty && entry.uploadedOn != connection && !_isBarred(entry)) {
@@ -231,17 +258,10 @@ class Outbox {
     final id = entry.conversation;
     try {
       if (entry.device.isEmpty) throw sealedOnly;
-      final fields = {...entry.unsent.fields, 'counter': entry.counter, 'previous': previous};
-      final sent = entry.sent = entry.device != device || _isBarred(entry)
-          ? await _find(entry, device)
-          : (await _sealed.guard(
-              entry.isPlain ? id : null,
-              () => connection.request(entry.unsent.request, fields),
-            )).sent;
-      if (sent != null) {
-        _onStored(entry, sent);
+      final answer = await (entry.vote != null ? _vote(connection, entry) : _send(connection, entry, device, previous));
+      if (answer != null) {
         _remove(entry);
-        _outcomes.remove(entry.key)?.result.complete(sent);
+        _outcomes.remove(entry.key)?.result.complete(answer);
       }
     } on ParleyException catch (e) {
       _isTransient(e) ? _pause(id, () => _tasks.delay(max(e.retryAfterMs, shortestWait))) : _refuse(entry, e);
@@ -251,6 +271,31 @@ class Outbox {
     _pump();
     await _rows.commit();
   }
+
+  Future<Sent?> _send(Connection connection, Entry entry, String device, int previous) async {
+    final fields = {
+      'counter': entry.counter,
+      'previous': previous,
+      if (_session.isExact) 'unseen_from': entry.unseenFrom,
+    };
+    final sent = entry.sent = entry.device != device || _isBarred(entry)
+        ? await _find(entry, device)
+        : (await _request(connection, entry, fields)).sent;
+    if (sent != null) _onStored(entry, sent);
+    return sent;
+  }
+
+  /// A vote replaces the earlier one, so repeating it is harmless.
+  Future<Tally?> _vote(Connection connection, Entry entry) async {
+    final tally = (await _request(connection, entry, {})).tally;
+    if (tally != null) onVoted(entry, tally);
+    return tally;
+  }
+
+  Future<ServerFrame> _request(Connection connection, Entry entry, Json more) => _sealed.guard(
+    entry.isPlain ? entry.conversation : null,
+    () => connection.request(entry.unsent.request, {...entry.unsent.fields, ...more}),
+  );
 
   /// Looks in history for an entry that left as another device, or before the sealing. If missing, it is new.
   Future<Sent?> _find(Entry entry, String device) async {
@@ -271,12 +316,13 @@ class Outbox {
     return null;
   }
 
-  void _refuseRevisions() {
-    const error = RefusedException('restored', 'the node was restored, so the seq may be that of another message');
-    for (final x in all.where((x) => x.unsent.request == 'revise' && !x.isRefused).toList()) _refuse(x, error);
+  /// It also covers refused entries, because a retry would use their seqs.
+  void _forgetSeqs() {
+    for (final x in all.toList()) x.namesSeq ? _refuse(x, _restored) : _save(x..unseenFrom = 1);
   }
 
   void _refuse(Entry entry, ParleyException error) {
+    if (entry.unsent.refusal?.code == _restored.code) return;
     final outcome = _outcomes.remove(entry.key)?..result.completeError(error);
     if (error.code == ErrorCode.unchanged) onUnchanged(entry);
     if (outcome?.isAwaited == true || error.code == ErrorCode.unchanged) return _remove(entry);

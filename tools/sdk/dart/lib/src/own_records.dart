@@ -21,13 +21,12 @@ class OwnRecords {
   /// Returns the own entries that the cache does not reflect yet.
   List<Entry> pending() => [...extent.answered, ..._outbox.entriesOf(id)]
     ..removeWhere((x) => x.isFolded)
-    ..sort((a, b) => a.key - b.key);
+    ..sort((a, b) => a.order - b.order);
 
   /// Lets records take the places and keys of their entries.
   void recognise(Iterable<Message> records) {
     final own = records.where((x) => x.sender == _session.me.user);
     if (own.isEmpty) return;
-    for (final x in own) noteReaction(x, x.seq);
     final ids = {for (final x in own) x.clientId};
     for (final entry in pending().where((x) => x.device.isNotEmpty && ids.contains(x.clientId))) {
       _outbox.markFolded(entry);
@@ -36,17 +35,5 @@ class OwnRecords {
     }
   }
 
-  void noteReaction(Message record, int seq) {
-    if (record case RevisionMessage(:final reaction?, :final target, :final change)) {
-      final known = extent.reacted['$target'] ??= {};
-      if (seq >= (known[reaction] as int? ?? 0).abs()) known[reaction] = change == RevisionKind.react ? seq : -seq;
-      if (extent.reacted.length > maxCachedMessages) extent.reacted.remove(extent.reacted.keys.first);
-    }
-  }
-
-  BareRow rowOf(Message x) => BareRow(x, keys[x.clientId])
-    ..reacted.addAll([
-      if (x case ContentMessage(:final reactions?))
-        ...reactions.keys.where((name) => (extent.reacted['${x.seq}']?[name] as int? ?? 0) > 0),
-    ]);
+  BareRow rowOf(Message x) => BareRow(x, keys[x.clientId]);
 }

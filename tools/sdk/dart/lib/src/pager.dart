@@ -24,7 +24,8 @@ class Pager extends Live {
   Timeline get _tail => conversation.tail;
   HistoryReader get _reader => conversation.reader;
   bool get isAtEnd => timeline.head >= _tail.head;
-  bool get isLoading => _wantsOlder > 0 || _wantsNewer > 0 || _reader.isBehind && timeline.records.isEmpty;
+  bool get _isShort => timeline.records.length < (thread == null ? 1 : _pageSize);
+  bool get isLoading => _wantsOlder > 0 || _wantsNewer > 0 || (_reader.isBehind || _doubted > 0) && _isShort;
 
   @override
   bool get isStale {
@@ -65,7 +66,10 @@ class Pager extends Live {
   void fill() {
     if (_anchor case final seq? when seq <= _tail.head) jump(seq);
     if (!_reader.isBehind) _anchor = null; // No message has that seq.
+    final range = (timeline.from, timeline.head);
     _take(_tail);
+    // Folded history has no thread-only replies, so the cache may lack some.
+    if (thread != null && range != (timeline.from, timeline.head)) _doubted = timeline.head;
     timeline.expire(session.hasPassed);
   }
 
@@ -98,10 +102,10 @@ class Pager extends Live {
   }
 
   Future<void> _readAgain() async {
-    final before = timeline;
+    final (before, doubted) = (timeline, _doubted);
     final found = thread == null && _tail.covers(_doubted) ? _tail : await _readBack(_doubted);
-    if (found == null || timeline != before) return;
-    final first = timeline.records.firstKey() ?? timeline.from;
+    if (found == null || timeline != before || _doubted != doubted) return;
+    final first = _isShort ? timeline.from : timeline.records.firstKey()!;
     if (found.from <= first) timeline.from = (found.records.lastKeyBefore(first) ?? found.from - 1) + 1;
     timeline.renew(found);
     _doubted = found.from <= first ? 0 : found.from - 1;

@@ -15,6 +15,7 @@ abstract final class RowKeys {
   static const push = 'push';
   static const cache = 'cache/';
   static const list = 'cache/list';
+  static const isExact = 'cache/exact';
   static const row = 'cache/row/';
   static const extent = 'cache/extent/';
   static const message = 'cache/message/';

@@ -34,6 +34,9 @@ class Identity {
       devices = [...?(x['devices'] as List<Object?>?)?.cast()],
       counter = x['counter'] as int? ?? 0,
       since = x['since'] as int? ?? 0,
+      accountCreated = x['accountCreated'] as int?,
+      deviceCreated = x['deviceCreated'] as int?,
+      clockOffset = x['clockOffset'] as int? ?? 0,
       isBehind = x['isBehind'] == true;
 
   final String user;
@@ -54,6 +57,11 @@ class Identity {
 
   /// The time of the first login.
   int since;
+  int? accountCreated;
+  int? deviceCreated;
+
+  /// The microseconds by which the node's clock was ahead of the wall clock at the last login.
+  int clockOffset;
 
   /// The device was logged out, and has not yet asked for what it missed.
   bool isBehind;
@@ -70,6 +78,9 @@ class Identity {
     'devices': devices,
     'counter': counter,
     'since': since,
+    'accountCreated': ?accountCreated,
+    'deviceCreated': ?deviceCreated,
+    'clockOffset': clockOffset,
     'isBehind': isBehind,
   };
 }
@@ -80,6 +91,7 @@ class Session {
     : me = Identity(_rows.get(RowKeys.identity) ?? {'user': user}),
       address = _url {
     if (me.user != user) throw StoreException('the store belongs to ${me.user}, not to $user');
+    _steadyOffset += me.clockOffset;
     tasks.onEnd((error) {
       online = null;
       _connection?.drop();
@@ -120,21 +132,29 @@ class Session {
   var _failures = 0;
   var _skipsBackoff = false;
   var _expectsLateLogin = true;
+  var _isStillLoggedIn = false; // The last refusal was due to another device's logout.
+  var _wasNewTokenRefused = false;
   var _steadyOffset = _wallTime() - steadyTime() * 1000;
-  var _wallOffset = 0;
 
   /// Returns microseconds by the node's clock.
   int now() => steadyTime() * 1000 + _steadyOffset;
 
   /// Also asks the wall clock, because the steady one stops while the machine sleeps.
-  bool hasPassed(int? time) => time != null && time <= max(now(), _wallTime() + _wallOffset);
+  bool hasPassed(int? time) => time != null && time <= max(now(), _wallTime() + me.clockOffset);
 
   bool offers(String feature) => features.contains(feature);
 
+  bool get isExact => offers('exact_list');
+  int get maxBacklog => isExact ? options.maxBacklog : 0;
+
+  /// Tells whether the device skips so many missed records of a conversation.
+  bool skips(int records) => maxBacklog > 0 && records > maxBacklog;
+
   void save() => _rows.put(RowKeys.identity, me);
 
-  /// Tells a listener whether this is the `welcome` of another deployment or incarnation.
+  /// Tells a listener whether this frame names another deployment, incarnation or account, so that seqs are void.
   bool isReset(ServerFrame frame) {
+    if (frame.session?.accountCreated case final created?) return created != (me.accountCreated ?? created);
     final welcome = frame.welcome;
     if (welcome == null || me.deployment.isEmpty) return false;
     return welcome.deployment != me.deployment || (welcome.incarnation ?? _original) != me.incarnation;
@@ -236,6 +256,8 @@ class Session {
       'kind': options.kind,
       'label': options.label,
       given.kind: given.secret,
+      if (isExact) 'row_updates': true,
+      if (maxBacklog > 0) 'max_backlog': maxBacklog,
       if (given.kind == 'token') 'resume': resume() else 'device': me.word,
     });
     if (isAway) _tellPresence();
@@ -250,14 +272,24 @@ class Session {
       _learn(elsewhere);
       _skipsBackoff = elsewhere.isNotEmpty && online != null;
     }
-    if (refusalOf(frame) case final refusal? when frame.closing != null || online == null) throw refusal;
+    if (refusalOf(frame) case final refusal? when frame.closing != null || online == null) {
+      _isStillLoggedIn = frame.error?.stillLoggedIn == true;
+      throw refusal;
+    }
     if (frame.session case final session? when online == null) _accept(session);
     for (final listener in [...listeners]) listener(frame);
     changed.fire();
+    if (isReset(frame)) {
+      me.isBehind |= me.since != 0;
+      me.accountCreated = null;
+    }
+    if (frame.session?.accountCreated case final created?) {
+      me.accountCreated = created;
+      save();
+    }
     if (frame.welcome case final welcome?) {
       _learn(welcome.nodes);
       features = welcome.features;
-      if (isReset(frame) && me.since != 0) me.isBehind = true;
       me.deployment = welcome.deployment;
       me.incarnation = welcome.incarnation ?? _original;
     }
@@ -265,16 +297,22 @@ class Session {
 
   void _accept(SessionInfo session) {
     _steadyOffset = session.time - steadyTime() * 1000;
-    _wallOffset = session.time - _wallTime();
+    me.clockOffset = session.time - _wallTime();
     if (_credentials case final given?) {
       me.isLent = given.kind == 'token';
       me.token = me.isLent ? given.secret : session.token ?? '';
     }
     me.devices = {session.device, ...me.devices}.take(16).toList();
-    me.isBehind |= me.since != 0 && (me.isLent || _credentials != null);
+    // An older node does not tell whether it has kept the device of a short token.
+    final isSameDevice = session.deviceCreated == null
+        ? !me.isLent && _credentials == null
+        : session.deviceCreated == me.deviceCreated && (me.isLent || _credentials == null);
+    me.isBehind |= me.since != 0 && !isSameDevice;
+    me.deviceCreated = session.deviceCreated;
     if (me.since == 0) me.since = session.time;
     save();
     _credentials = null;
+    _wasNewTokenRefused = false;
     _failures = 0;
     online = _connection;
     isUnreachable = false;
@@ -289,18 +327,24 @@ class Session {
 
   bool _mayRetry(ParleyException error) {
     final (code, wasOnline, given, wasExpected) = (error.code, online != null, _credentials?.kind, _expectsLateLogin);
+    final isStillLoggedIn = _isStillLoggedIn;
+    _isStillLoggedIn = false;
     online = null;
     if (given != 'password') _credentials = null; // A token may expire while the node is away.
     _expectsLateLogin = code != 'replaced';
     if (code == 'replaced') return wasExpected;
     if (code case 'revoked' || 'wrong_credentials' || 'token_expired' when me.token.isNotEmpty) {
-      if (code != 'token_expired') onLoggedOut();
+      if (code != 'token_expired' && !isStillLoggedIn) onLoggedOut();
       me.token = '';
       save();
       _skipsBackoff = true;
       return code != 'revoked';
     }
     if (wasOnline) return code != 'displaced' && code != 'locked';
+    // A logout may have ended a new short token on its way here.
+    if (code == 'wrong_credentials' && given == 'token' && (isStillLoggedIn || !_wasNewTokenRefused)) {
+      return _wasNewTokenRefused = true;
+    }
     return error.isRetryable || code == 'token_expired' && given == 'token';
   }
 }

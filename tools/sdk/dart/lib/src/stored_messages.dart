@@ -13,6 +13,7 @@ class Extent {
     : from = x['from'] as int? ?? 1,
       head = x['head'] as int? ?? 0,
       wanted = x['wanted'] as int? ?? 0,
+      doubted = x['doubted'] as int? ?? 0,
       active = x['active'] as int? ?? 0,
       expires = x['expires'] as int?,
       isLeft = x['isLeft'] == true,
@@ -29,6 +30,9 @@ class Extent {
   /// The highest seq that is known to exist.
   int wanted;
 
+  /// The messages up to here must be read again.
+  int doubted;
+
   /// The time of the last activity.
   int active;
 
@@ -41,19 +45,20 @@ class Extent {
   bool keepsPins;
   bool needsPins;
 
-  /// Only the node has the annotations, replies or reactions of these messages.
+  /// These messages must be read again.
   final Set<int> outdated;
 
   /// The node has stored these own entries behind [head]. Windows show them until their records come.
   final List<Entry> answered;
 
-  /// The seq of the user's last change of each reaction, by message. It is negative after `unreact`.
+  /// Release 0.4.0 kept the user's reactions here, by message. A negative value stands for `unreact`.
   final Map<String, Json> reacted;
 
   Json toJson() => {
     'from': from,
     'head': head,
     'wanted': wanted,
+    'doubted': doubted,
     'active': active,
     'expires': ?expires,
     'isLeft': isLeft,
@@ -62,7 +67,6 @@ class Extent {
     'needsPins': needsPins,
     'outdated': [...outdated],
     'answered': answered,
-    'reacted': reacted,
   };
 }
 
@@ -96,7 +100,9 @@ class StoredMessages {
 
   Timeline _load(String prefix, Timeline timeline) {
     for (final x in _rows.load('$prefix$id/', Message.fromJson).values) {
-      timeline.records[x.seq] = _saved['$prefix$id/${x.seq}'] = x;
+      final own = extent.reacted['${x.seq}']?.entries.where((y) => y.value as int > 0).map((y) => y.key);
+      _saved['$prefix$id/${x.seq}'] = x;
+      timeline.records[x.seq] = own == null ? x : x.withOwnReactions(own);
     }
     return timeline;
   }

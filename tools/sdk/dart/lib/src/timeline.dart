@@ -35,8 +35,11 @@ class Timeline {
 
   /// Applies a record to the message that it names. Applying it again changes nothing.
   void fold(Message record, String user) => switch (record) {
-    RevisionMessage() => change(record.target, (x) => x.revised(record)),
-    EventMessage() => change(record.target, (x) => x.tallied(record, user)),
+    RevisionMessage() => change(
+      record.target,
+      (x) => (record.sender == user ? x.withOwnReaction(record) : x).revised(record),
+    ),
+    EventMessage() => change(record.target, (x) => x.tallied(record.tally, isOwn: record.sender == user)),
     _ => change(record.threadRoot, (x) => x.withReply(record.seq)),
   };
 
@@ -82,7 +85,9 @@ class Timeline {
   /// Returns the messages that people see, as the node has them.
   List<Message> shown() => records.values.where(_isShown).toList()..removeWhere(_isErasedRevision);
 
-  bool _isShown(Message record) => thread != null || record.apart != true;
+  /// The node takes a recalled or expired reply out of its thread.
+  bool _isShown(Message x) =>
+      thread == null ? x.apart != true : !(x is TombstoneMessage && x.why == TombstoneWhy.recalled);
 
   /// A tombstone that does not raise the ordinal was an edit or a reaction.
   bool _isErasedRevision(Message x) =>
@@ -98,29 +103,25 @@ class BareRow {
 
   final String key;
   final Entry? entry;
-  final reacted = <String>{};
   Message message;
 
-  /// Makes the row what it will be once the node has stored an own reply or revision.
-  void foresee(Message draft) {
-    final (x, before) = (message, reacted.length);
-    if (draft is! RevisionMessage) {
-      message = x.copy({'replies': x.replyCount + 1});
-    } else if (x is ContentMessage) {
-      draft.change == RevisionKind.react ? reacted.add(draft.reaction!) : reacted.remove(draft.reaction);
-      final count = (x.reactions?[draft.reaction] ?? 0) + reacted.length - before;
-      message = x.revised(RevisionMessage.fromJson({...draft.json, 'seq': (x.edited ?? x.seq) + 1, 'count': count}));
-    }
-  }
+  /// Makes the row what it will be once the node has an own reply, revision or vote.
+  void foresee(Entry entry, Message draft) => message = switch ((message, draft)) {
+    (final x, _) when entry.vote != null => x.voted(entry.vote!.options),
+    (final x, ContentMessage()) => x.copy({'replies': x.replyCount + 1}),
+    (final ContentMessage x, final RevisionMessage y) => x.withOwnReaction(y).revised(y.after(x)),
+    (final x, _) => x,
+  };
 }
 
 /// Returns [stored] with the [drafts] of the outbox applied. [isAppended] chooses the new messages that follow.
 List<BareRow> rowsOf(Iterable<BareRow> stored, Map<Entry, Message> drafts, bool Function(Message) isAppended) {
   final rows = [...stored];
   for (final MapEntry(key: entry, value: draft) in drafts.entries) {
-    final target = draft is RevisionMessage ? draft.target : draft.threadRoot;
-    if (target != null && !entry.isRefused) rows.where((x) => x.message.seq == target).firstOrNull?.foresee(draft);
-    if (draft is! RevisionMessage && isAppended(draft)) rows.add(BareRow(draft, entry.key, entry));
+    final target = draft is RevisionMessage ? draft.target : draft.threadRoot ?? entry.vote?.seq;
+    if (target != null && !entry.isRefused)
+      rows.where((x) => x.message.seq == target).firstOrNull?.foresee(entry, draft);
+    if (draft is ContentMessage && isAppended(draft)) rows.add(BareRow(draft, entry.key, entry));
   }
   return rows;
 }

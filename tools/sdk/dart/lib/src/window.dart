@@ -77,7 +77,7 @@ final class Window {
     final people = _cache.people.show(_conversation.id, rows.map((x) => x.message).followedBy(pins), typing);
     return WindowState(
       rows: UnmodifiableListView([
-        for (final BareRow(:key, :message, :entry, :reacted) in rows)
+        for (final BareRow(:key, :message, :entry) in rows)
           WindowRow(
             key,
             message,
@@ -85,7 +85,7 @@ final class Window {
             progress: entry?.progress,
             name: people[message.sender]?.shownName,
             receipt: marks.receiptOf(message, _session.me.user),
-            reacted: [...reacted],
+            reacted: message.reacted,
           ),
       ]),
       isAtStart: _pager.timeline.isAtStart,

@@ -23,7 +23,7 @@ final class WindowRow extends Value {
   /// Its `seq` is 0 while it is in the outbox.
   final Message message;
 
-  /// The entry of the outbox, for `Chat.cancel`, or with a refusal for `Chat.discard`.
+  /// The entry of the outbox, for `Chat.cancel`, or with a refusal for `Chat.retry` and `Chat.discard`.
   final Unsent? unsent;
 
   /// The uploaded share of its files, from 0 to 1.
@@ -33,7 +33,7 @@ final class WindowRow extends Value {
   final String? name;
   final ReceiptState? receipt;
 
-  /// The user's own reactions, as far as this device has seen them.
+  /// The user's own reactions.
   final List<String> reacted;
 
   @override

@@ -1,0 +1,85 @@
+import 'dart:math';
+
+import 'cache.dart';
+import 'entry.dart';
+import 'generated/models.dart';
+import 'list_rows.dart';
+import 'members.dart';
+import 'messages.dart';
+import 'model.dart';
+import 'people.dart';
+
+/// A row of the user's list, with the names that a screen shows.
+final class ListRow extends Value {
+  const ListRow(this.conversation, this.people);
+
+  /// Its `last` is the last message that the user can see, and never an event or a revision.
+  final Conversation conversation;
+
+  /// The profiles of the other user in a direct chat, and of those whom the last message names.
+  final Map<String, Profile> people;
+
+  /// The title of a room, or the display name of the other user.
+  String get title => people[conversation.partner]?.shownName ?? conversation.title;
+
+  @override
+  List<Object?> get parts => [conversation, people];
+}
+
+/// Shows the list as it will be once the node has the read marks and the outbox.
+class ShownList {
+  ShownList(this._cache, this._marks);
+
+  final Cache _cache;
+  final Map<String, int> _marks;
+
+  List<ListRow> items() {
+    _cache.list.expire();
+    final rows = {..._cache.list.all, for (final x in _cache.pending().entries) x.key: ?_foreseen(x.key, x.value)};
+    final ranked = [for (final x in rows.values.where((x) => !x.hidden)) (x, x.active + (x.pinned ? 1 << 60 : 0))];
+    ranked.sort((a, b) => b.$2 - a.$2);
+    return List.unmodifiable(ranked.map((x) => _named(x.$1, _marks[x.$1.conversation])));
+  }
+
+  ListRow _named(Conversation row, int? mark) => ListRow(
+    mark == null ? row : _cache.readUpTo(row, mark).copy({'unread_from': null}),
+    _cache.people.show(row.conversation, [?row.last], [?row.partner]),
+  );
+
+  Conversation? _foreseen(String id, List<Entry> entries) {
+    final me = _cache.session.me;
+    bool isListed(Message x) => x is ContentMessage && !(x.mayBeApart && Marks.of(_cache.rows, id).keepsThreadsApart);
+    final index = entries.lastIndexWhere((x) => isListed(x.draft(me)));
+    var row = _cache.list[id] ?? _newChat(entries.first);
+    if (row == null) return null;
+    if (index >= 0) {
+      final draft = entries[index].draft(me);
+      row = _cache.readUpTo(row, (entries[index].unseenFrom ?? 1) - 1);
+      row = row.copy({'last': draft.json, 'active': max(row.active, draft.time), 'hidden': false});
+    }
+    for (final draft in entries.skip(index + 1).map((x) => x.draft(me)).whereType<RevisionMessage>()) {
+      if (row!.last case final ContentMessage last) row = row.revisedBy(draft.after(last));
+    }
+    return row;
+  }
+
+  Conversation? _newChat(Entry entry) {
+    final to = entry.unsent.fields['to'] as String? ?? '';
+    if (!to.startsWith('@')) return null;
+    return Conversation(
+      conversation: entry.conversation,
+      kind: 'direct',
+      title: to.substring(1).toLowerCase(),
+      head: 0,
+      read: 0,
+      unread: 0,
+      firstSeq: 1,
+      lastSeq: 0,
+      mentions: 0,
+      active: 0,
+      pinned: false,
+      mutedUntil: 0,
+      hidden: false,
+    );
+  }
+}
