@@ -26,7 +26,7 @@ private fun <T : Any> T?.expected(): T =
  *
  * For a further page, pass an answer's `next` as `page`.
  */
-abstract class Additions internal constructor() {
+abstract class Additions internal constructor() : OutboxCalls() {
     abstract val frames: SharedFlow<ServerFrame>
 
     internal abstract suspend fun ask(name: String, vararg fields: Pair<String, Any?>): ServerFrame
@@ -36,11 +36,6 @@ abstract class Additions internal constructor() {
 
     /** The new states of the user's scheduled messages, while the device is online. */
     val scheduledChanges: Flow<Scheduled> get() = frames.mapNotNull { if (it.id == null) it.scheduled else null }
-
-    /** Replaces the user's vote. Options count from 0, and an empty list takes the vote back. */
-    @JvmSynthetic
-    suspend fun vote(to: String, seq: Long, options: List<Long>): Tally =
-        ask("vote", "conversation" to to, "seq" to seq, "options" to options).tally.expected()
 
     @JvmSynthetic
     suspend fun endPoll(to: String, seq: Long): Tally =
@@ -137,9 +132,6 @@ abstract class Additions internal constructor() {
         ask("change_room", "room" to room, "picture" to picture?.toByteString()?.base64().orEmpty()).change.expected()
 
     // -- for Java -----------------------------------------------------------------------------------------------------
-
-    fun voteAsync(to: String, seq: Long, options: List<Long>): CompletableFuture<Tally> =
-        eagerly { vote(to, seq, options) }
 
     fun endPollAsync(to: String, seq: Long): CompletableFuture<Tally> = eagerly { endPoll(to, seq) }
 

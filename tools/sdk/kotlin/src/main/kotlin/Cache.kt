@@ -19,9 +19,11 @@ internal class Cache(
     private val preloads: Boolean,
 ) : Live(session) {
     val people = People(session, rows)
-    val list = ConversationList(session, rows, this, outbox::writesToTimeline)
+    val list = ConversationList(session, rows, this)
     private val unsaved = HashSet<CachedConversation>()
     private val all = rows.load(CACHED_EXTENT, Extent.serializer()).mapValuesTo(HashMap()) { make(it.key, it.value) }
+    private var loginTime = 0L
+    private var backlogEndsAt = 0L // Until then the node is taken to be pushing what the device has missed.
 
     /** Pruning makes room for a while. */
     private val isCrowded get() = rows.cachedSize > maxSize / 5 * 4
@@ -31,17 +33,26 @@ internal class Cache(
         rows.beforeCommit = ::save
         session.onLoggedOut = ::drop
         outbox.onUnchanged = { all[it.conversation]?.receiveUnchanged(it) }
+        outbox.onVoted = { id, seq, tally -> all[id]?.receiveTally(seq, tally) }
     }
 
     fun of(id: String) = all.getOrPut(id) { make(id, Extent()) }
 
-    /** Returns the last own message of each conversation that is on its way into the cache. */
-    fun lastPending(): Collection<Entry> = (all.values.flatMap { it.extent.answered } + outbox.all)
-        .filter { it.unsent.request == "send" && it.unsent.refusal == null && !it.isFolded }
-        .associateBy { it.conversation }.values
+    /** Returns the last seq of a conversation that the list or a window may have shown. */
+    fun headOf(id: String) = maxOf(list[id]?.head ?: 0, all[id]?.extent?.head ?: 0)
 
-    /** Each window refreshes its own conversation. */
-    private fun waiting() = all.values.filter { it.reader.isStale && it.pagers.isEmpty() }
+    /** Returns the own entries that are on their way into the cache, by conversation. */
+    fun pending(): Map<String, List<Entry>> = (all.values.flatMap { it.extent.answered } + outbox.all)
+        .filter { it.unsent.refusal == null && !it.isFolded }.groupBy { it.conversation }
+
+    fun readUpTo(row: Conversation, seq: Long) =
+        if (seq <= row.read) row else row.readUpTo(seq, of(row.conversation).tail, session.me.user)
+
+    /** Each window refreshes its own conversation. History would only repeat a backlog that is being pushed. */
+    private fun waiting(): List<CachedConversation> {
+        val hasBacklog = steadyTime() < backlogEndsAt
+        return all.values.filter { it.reader.isStale && it.pagers.isEmpty() && !(hasBacklog && it.reader.isBehind) }
+    }
 
     private val CachedConversation.isNew get() = extent.head == 0L && extent.answered.isEmpty()
 
@@ -62,11 +73,16 @@ internal class Cache(
 
     override fun receive(frame: ServerFrame) {
         if (session.isReset(frame)) drop()
-        if (frame.session != null) { // Without a cursor nothing tells what was hidden or erased meanwhile.
-            val isUntold = { x: CachedConversation -> if (tellsChanges) !list.hasCursor else x.pagers.isNotEmpty() }
-            all.values.filter(isUntold).forEach { it.invalidate() }
+        frame.session?.let { loginTime = it.time }
+        if (frame.session != null) all.values.filter(::missesChanges).forEach { it.invalidate() }
+        frame.message?.let {
+            if (it.time < loginTime) backlogEndsAt = steadyTime() + GAP_TIMEOUT
+            of(it.conversation).receive(it)
         }
-        frame.message?.let { of(it.conversation).receive(it) }
+        frame.conversation?.takeIf { (it.next ?: 0) > 0 }?.let { find(it.conversation)?.receiveAnnouncement(it) }
+        // Only the changes name a root whose reply has expired.
+        val updated = frame.conversations?.takeIf { frame.id == null }?.conversations.orEmpty()
+        if (updated.any { all[it.conversation]?.hasReplies == true }) list.doubt()
         frame.live?.let { all[it.conversation]?.receiveLive(it) }
         frame.hidden?.let { all[it.conversation]?.hide(it.seqs) }
         frame.sent?.run { of(conversation).reach(seq) }
@@ -90,17 +106,11 @@ internal class Cache(
 
     /** Takes a row of the node, which replaces [known] in the list. */
     fun note(row: Conversation, known: Conversation?) {
-        val x = if (preloads) of(row.conversation) else all[row.conversation] ?: return
-        val hasMoved = x.extent.isLeft != (row.lastSeq > 0) || known != null && known.firstSeq != row.firstSeq
-        x.extent.isLeft = row.lastSeq > 0
-        x.extent.active = row.active
+        val x = find(row.conversation) ?: return
         if (row.revised == true) { // An account may have been erased.
             people.doubt(x.id, x.tail.records.values.toList(), listOfNotNull(known?.partner))
         }
-        if (row.revised == true || hasMoved) x.invalidate()
-        if (row.trimmed == true) x.trim(row.firstSeq)
-        x.reach(row.next?.takeIf { it > 0 }?.let { it - 1 } ?: row.head)
-        if (x.extent.head > 0) list.takeLast(x.id, x.tail)
+        x.receiveRow(row, hasNewStay = known != null && row.firstSeq > maxOf(known.firstSeq, row.keptFrom ?: 0))
     }
 
     fun remove(id: String) {
@@ -139,10 +149,15 @@ internal class Cache(
         }
     }
 
+    private fun find(id: String) = if (preloads) of(id) else all[id]
+
+    /** Tells whether the list's changes may omit what was hidden or erased while the device was offline. */
+    private fun missesChanges(x: CachedConversation) =
+        if (tellsChanges && !x.extent.isLeft) !list.hasCursor else x.pagers.isNotEmpty()
+
     private fun make(id: String, extent: Extent): CachedConversation =
         CachedConversation(id, extent, session, rows, outbox) {
             if (all[id] === it) unsaved += it // An answer may come after the removal.
-            list.takeLast(id, it.tail)
             session.changed.fire()
         }
 

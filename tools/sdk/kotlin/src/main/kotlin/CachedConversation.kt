@@ -1,11 +1,13 @@
 package parley.chat
 
 import parley.chat.model.ContentMessage
+import parley.chat.model.Conversation
 import parley.chat.model.EventKind
 import parley.chat.model.EventMessage
 import parley.chat.model.Message
 import parley.chat.model.RevisionKind
 import parley.chat.model.RevisionMessage
+import parley.chat.model.Tally
 import parley.chat.model.TombstoneWhy
 import java.util.TreeMap
 
@@ -23,6 +25,7 @@ internal class CachedConversation(
     val reader = HistoryReader(session, this)
     val tail get() = stored.tail
     val pins get() = stored.pins
+    val hasReplies get() = timelines().any { x -> x.records.values.any { (it.replyCount ?: 0) > 0 } }
     val pagers = ArrayList<Pager>()
 
     /** The messages of a live room, while a window shows it. */
@@ -33,7 +36,7 @@ internal class CachedConversation(
     fun watch(pager: Pager, hasPins: Boolean) {
         pagers += pager
         reader.isUnchecked = true
-        if (hasPins && !extent.keepsPins) {
+        if (hasPins && (!extent.keepsPins || extent.isLeft)) {
             extent.keepsPins = true
             extent.needsPins = true
         }
@@ -62,6 +65,34 @@ internal class CachedConversation(
         advance()
     }
 
+    fun receiveRow(row: Conversation, hasNewStay: Boolean) {
+        val hasMoved = hasNewStay || extent.isLeft != (row.lastSeq > 0)
+        extent.isLeft = row.lastSeq > 0
+        extent.active = row.active
+        if (hasMoved) extent.needsPage = true
+        catchUp(row.head, isSkipped = session.skips(row.head - extent.head))
+        row.keptFrom?.takeIf { it > 1 }?.let(::trim)
+        if (extent.isLeft && pagers.isEmpty()) return evict()
+        if (hasMoved || row.revised == true && row.revisedSeqs == null) return invalidate()
+        row.revisedSeqs?.let {
+            it.forEach(reader::outdate)
+            reader.doubtPins()
+            changed()
+        }
+    }
+
+    fun receiveAnnouncement(row: Conversation) {
+        if (row.trimmed == true) trim(row.firstSeq)
+        catchUp(checkNotNull(row.next) - 1, isSkipped = row.skipped == true)
+    }
+
+    private fun catchUp(seq: Long, isSkipped: Boolean) {
+        reach(seq)
+        if (!isSkipped || extent.head == 0L || seq <= extent.head) return
+        skipTo(seq)
+        advance()
+    }
+
     fun receiveLive(record: Message) {
         if (pagers.isEmpty()) return
         own.recognise(listOf(record))
@@ -83,7 +114,13 @@ internal class CachedConversation(
 
     /** The refusal of a repeated reaction tells of one that this device has not seen. */
     fun receiveUnchanged(entry: Entry) {
-        own.noteReaction(entry.draft(user), tail.head)
+        val draft = entry.draft(user) as? RevisionMessage ?: return
+        everywhere { timeline -> timeline.change(draft.target) { it.withOwnReaction(draft) } }
+        changed()
+    }
+
+    fun receiveTally(seq: Long, tally: Tally) {
+        everywhere { timeline -> timeline.change(seq) { it.tallied(tally, isOwn = true) } }
         changed()
     }
 
@@ -98,6 +135,7 @@ internal class CachedConversation(
     fun hide(seqs: List<Long>) {
         for (seq in seqs) {
             early.remove(seq)
+            if (seq > tail.head) reader.outdate(seq) // Its push may still come.
             extent.answered.removeAll { it.sent?.seq == seq }
             everywhere { timeline -> timeline.change(seq) { it.erased(TombstoneWhy.HIDDEN) } }
         }
@@ -110,12 +148,12 @@ internal class CachedConversation(
         changed()
     }
 
-    /** Drops messages and pins, and reads them again. Windows show theirs until then. */
+    /** Reads all messages and pins again. They stay until their replacements have come. */
     fun invalidate() {
-        early.clear()
-        empty()
-        extent.needsPage = pagers.isNotEmpty() || !extent.isLeft
-        extent.needsPins = extent.keepsPins && extent.needsPage
+        reader.voidAnswers()
+        reader.doubtPins()
+        val end = maxOf(tail.head, extent.wanted)
+        if (tail.from <= end) extent.doubted = end
         pagers.forEach(Pager::doubt)
         changed()
     }
@@ -125,6 +163,7 @@ internal class CachedConversation(
         tail.head = maxOf(tail.head, extent.wanted)
         early.clear()
         empty()
+        pins.records.clear()
         extent.answered.clear()
         extent.needsPage = false
         extent.keepsPins = false
@@ -136,10 +175,12 @@ internal class CachedConversation(
     fun reset() {
         tail.head = 0
         extent.wanted = 0
-        extent.reacted.clear()
-        extent.answered.clear()
+        val keepsPins = extent.keepsPins
+        evict()
+        extent.needsPage = true
+        extent.keepsPins = keepsPins
+        reader.doubtPins()
         live.clear()
-        invalidate()
         pagers.forEach(Pager::restart)
     }
 
@@ -203,8 +244,8 @@ internal class CachedConversation(
         reader.voidAnswers()
         tail.keepLast(0)
         tail.from = tail.head + 1
-        pins.records.clear()
         extent.outdated.clear()
+        extent.doubted = 0
     }
 
     /** Erases what has had its time, and lets the next commit call [save]. */

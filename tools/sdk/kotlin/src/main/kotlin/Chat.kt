@@ -31,7 +31,6 @@ import okhttp3.RequestBody
 import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.Message
-import parley.chat.model.SendMessageBody
 import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 import parley.chat.model.SetPushBody
@@ -185,56 +184,6 @@ class Chat private constructor(
     /** The outbox, oldest first. */
     val unsent: StateFlow<List<Unsent>> = outbox.unsent.asStateFlow()
 
-    /** Returns when the node has stored the message. Cancelling does not take it back. */
-    @JvmSynthetic
-    suspend fun send(to: String, content: SendMessageBody): Sent = enqueue(to, content).await()
-
-    @JvmSynthetic
-    suspend fun send(to: String, text: String): Sent = send(to, SendMessageBody(text = text))
-
-    /**
-     * Returns when the store has the message, also while offline. The result is that of [send].
-     *
-     * After a [ClosedException] the store may have it all the same, and the next chat then sends it.
-     */
-    @JvmSynthetic
-    suspend fun enqueue(to: String, content: SendMessageBody): Deferred<Sent> =
-        add("send", to, fieldsOf(content) + ("to" to to))
-
-    /** Sends a message with files. Its row in a window has the progress. */
-    @JvmSynthetic
-    suspend fun sendFile(to: String, vararg files: OutgoingFile, content: SendMessageBody = SendMessageBody()): Sent =
-        enqueueFile(to, *files, content = content).await()
-
-    /** Returns when the store has the message and a copy of each file. It throws what the copying throws. */
-    @JvmSynthetic
-    suspend fun enqueueFile(
-        to: String,
-        vararg files: OutgoingFile,
-        content: SendMessageBody = SendMessageBody(),
-    ): Deferred<Sent> = add("send", to, fieldsOf(content) + ("to" to to), files.toList())
-
-    @JvmSynthetic
-    suspend fun edit(to: String, seq: Long, content: SendMessageBody): Sent = enqueueEdit(to, seq, content).await()
-
-    @JvmSynthetic
-    suspend fun enqueueEdit(to: String, seq: Long, content: SendMessageBody): Deferred<Sent> =
-        revise(to, seq, "edit", fieldsOf(content))
-
-    @JvmSynthetic
-    suspend fun recall(to: String, seq: Long): Sent = enqueueRecall(to, seq).await()
-
-    @JvmSynthetic
-    suspend fun enqueueRecall(to: String, seq: Long): Deferred<Sent> = revise(to, seq, "recall", emptyMap())
-
-    @JvmSynthetic
-    suspend fun react(to: String, seq: Long, reaction: String, on: Boolean = true): Sent =
-        enqueueReaction(to, seq, reaction, on).await()
-
-    @JvmSynthetic
-    suspend fun enqueueReaction(to: String, seq: Long, reaction: String, on: Boolean = true): Deferred<Sent> =
-        revise(to, seq, if (on) "react" else "unreact", mapOf("reaction" to reaction))
-
     /** Returns when the store has the mark, also while offline. The result completes when the node has it. */
     @JvmSynthetic
     suspend fun markRead(to: String, seq: Long): Deferred<Unit> {
@@ -276,6 +225,10 @@ class Chat private constructor(
     @JvmSynthetic
     suspend fun isSealed(to: String): Boolean =
         tasks.call { idOf(to) in sealed || sealed.check(session.awaitOnline(), idOf(to)) }
+
+    /** Sends a refused entry of [unsent] again, after all others. Returns false if it is not refused, or as `restored`. */
+    @JvmSynthetic
+    suspend fun retry(key: Long): Boolean = tasks.call { outbox.retry(key) }
 
     /** Removes an entry of [unsent] that the node has refused. */
     fun discard(key: Long) = tasks.spawn { outbox.discard(key) }
@@ -359,35 +312,20 @@ class Chat private constructor(
 
     fun onMessage(listener: Consumer<in ContentMessage>): CompletableFuture<Unit> = subscribe(messages, listener)
 
-    fun sendAsync(to: String, text: String): CompletableFuture<Sent> = eagerly { send(to, text) }
-
-    fun sendAsync(to: String, content: SendMessageBody): CompletableFuture<Sent> = eagerly { send(to, content) }
-
-    @JvmOverloads
-    fun sendFileAsync(
-        to: String,
-        files: List<OutgoingFile>,
-        content: SendMessageBody = SendMessageBody(),
-    ): CompletableFuture<Sent> = eagerly { sendFile(to, *files.toTypedArray(), content = content) }
-
     @JvmOverloads
     fun downloadAsync(message: ContentMessage, target: OutputStream, index: Int = 0): CompletableFuture<Unit> =
         eagerly { download(message, target, index) }
 
     fun markReadAsync(to: String, seq: Long): CompletableFuture<Unit> = eagerly { markRead(to, seq).await() }
 
+    fun enqueueReadMarkAsync(to: String, seq: Long): CompletableFuture<Queued<Unit>> =
+        eagerly { Queued(markRead(to, seq)) }
+
+    fun retryAsync(key: Long): CompletableFuture<Boolean> = eagerly { retry(key) }
+
     fun cancelAsync(key: Long): CompletableFuture<Boolean> = eagerly { cancel(key) }
 
     fun filesOfAsync(key: Long): CompletableFuture<List<File>> = eagerly { filesOf(key) }
-
-    fun editAsync(to: String, seq: Long, content: SendMessageBody): CompletableFuture<Sent> =
-        eagerly { edit(to, seq, content) }
-
-    fun recallAsync(to: String, seq: Long): CompletableFuture<Sent> = eagerly { recall(to, seq) }
-
-    @JvmOverloads
-    fun reactAsync(to: String, seq: Long, reaction: String, on: Boolean = true): CompletableFuture<Sent> =
-        eagerly { react(to, seq, reaction, on) }
 
     /** The iterator may block. */
     @JvmOverloads
@@ -413,11 +351,19 @@ class Chat private constructor(
 
     override suspend fun ask(name: String, vararg fields: Pair<String, Any?>) = request(name, fields.toMap())
 
-    private suspend fun revise(to: String, seq: Long, change: String, fields: Fields) =
-        add("revise", to, fields + mapOf("conversation" to to, "target" to seq, "change" to change))
-
-    private suspend fun add(request: String, to: String, fields: Fields, files: List<OutgoingFile> = emptyList()) =
-        withContext(NonCancellable) { tasks.call { outbox.add(idOf(to), request, jsonOf(fields).jsonObject, files) } }
+    override suspend fun <T> add(
+        request: String,
+        to: String,
+        fields: Fields,
+        files: List<OutgoingFile>,
+        answerIn: (ServerFrame) -> T?,
+    ): Deferred<T> = withContext(NonCancellable) {
+        tasks.call {
+            val id = idOf(to)
+            val unseenFrom = maxOf(inbox.headOf(id), cache.headOf(id)) + 1
+            outbox.add(id, request, jsonOf(fields).jsonObject, files, unseenFrom, answerIn)
+        }
+    }
 
     /** Also works when the node has refused the chat meanwhile, until the store is closed. */
     private suspend fun markHandled(record: Message) = withContext(tasks.dispatcher + NonCancellable) {

@@ -16,4 +16,15 @@ class ChatOptions(
             require(value >= 0) { "cacheSize must be at least 0, not $value" }
             field = value
         }
+
+    /**
+     * The device skips what it has missed of a conversation if that is more records than this. With 0 it skips nothing.
+     *
+     * Windows read skipped messages from history, but [Chat.records] and [Chat.messages] never have them.
+     */
+    var maxBacklog: Int = 0
+        set(value) {
+            require(value >= 0) { "maxBacklog must be at least 0, not $value" }
+            field = value
+        }
 }

@@ -10,27 +10,32 @@ import kotlinx.serialization.json.JsonArray
 import kotlinx.serialization.json.JsonElement
 import kotlinx.serialization.json.JsonObject
 import kotlinx.serialization.json.JsonPrimitive
+import kotlinx.serialization.json.decodeFromJsonElement
 import kotlinx.serialization.json.jsonObject
 import parley.chat.model.ClientId
 import parley.chat.model.Error
 import parley.chat.model.FileInput
 import parley.chat.model.Message
 import parley.chat.model.Sent
+import parley.chat.model.ServerFrame
 import java.util.concurrent.atomic.AtomicInteger
 
-/** A message or a revision that the node has not stored. */
+/** A message, a revision or a vote that the node has not stored. */
 @Serializable
 data class Unsent(
     val key: Long,
     val conversation: String,
-    /** The name of the request: `send` or `revise`. */
+    /** The name of the request: `send`, `revise` or `vote`. */
     val request: String,
     val fields: JsonObject,
-    /** The node has refused it while no call was waiting. It stays until [Chat.discard]. */
+    /** The node has refused it while no call was waiting. It stays until [Chat.retry] or [Chat.discard]. */
     val refusal: Error? = null,
 ) {
     val text: String? get() = (fields["text"] as? JsonPrimitive)?.content
 }
+
+@Serializable
+internal class Vote(val seq: Long, val options: List<Long>)
 
 /** An entry of the outbox. A counter holds only for the device under whose id the entry has left. */
 @Serializable
@@ -45,6 +50,10 @@ internal class Entry(
     /** The cache has its record, so windows no longer show the entry. */
     var isFolded: Boolean = false,
     var sent: Sent? = null,
+    /** The entry's place in the outbox after a retry. */
+    var retried: Long? = null,
+    /** The first seq that the device lacked when the entry was written. */
+    var unseenFrom: Long? = null,
 ) {
     /** Copies or uploads the files. */
     @Transient var work: Job? = null
@@ -61,6 +70,10 @@ internal class Entry(
 
     val key get() = unsent.key
     val conversation get() = unsent.conversation
+    val order get() = retried ?: key
+    val vote get() = if (unsent.request == "vote") parleyJson.decodeFromJsonElement<Vote>(unsent.fields) else null
+    val namesSeq
+        get() = unsent.request != "send" || listOf("reply_to", "thread").any { "${unsent.fields[it] ?: 0}" != "0" }
     val clientId get() = ClientId(device, "$counter")
     val isPlain get() = isPlain(unsent.request, unsent.fields)
     val row get() = OUTBOX + "$key".padStart(16, '0')
@@ -77,7 +90,7 @@ internal class Entry(
     fun draft(user: String): Message {
         drafted?.takeIf { it.first === unsent && it.second === sent }?.let { return it.third }
         val header = mapOf(
-            "type" to if (unsent.request == "send") "message" else "revision",
+            "type" to (mapOf("send" to "message", "revise" to "revision")[unsent.request] ?: "vote"),
             "conversation" to conversation, "seq" to (sent?.seq ?: 0), "ordinal" to 0,
             "time" to (sent?.time ?: written), "expires" to sent?.expires,
             "sender" to user, "sender_id" to userId(user),
@@ -108,12 +121,17 @@ internal class Entry(
 
 /** The result of an entry. A refusal counts as seen only if a caller awaits it, and [onSeen] then discards it. */
 @OptIn(InternalForInheritanceCoroutinesApi::class)
-internal class Outcome(val result: CompletableDeferred<Sent>, private val onSeen: () -> Unit) :
-    Deferred<Sent> by result {
+internal class Outcome<T>(
+    val result: CompletableDeferred<T>,
+    private val answerIn: (ServerFrame) -> T?,
+    private val onSeen: () -> Unit,
+) : Deferred<T> by result {
     private val waiters = AtomicInteger()
     val isAwaited get() = waiters.get() > 0 && result.isActive
 
-    override suspend fun await(): Sent {
+    fun complete(answer: ServerFrame) = answerIn(answer)?.let(result::complete)
+
+    override suspend fun await(): T {
         waiters.incrementAndGet()
         try {
             return result.await()

@@ -24,7 +24,13 @@ internal class HistoryReader(private val session: Session, private val conversat
     private val mustAsk get() = extent.needsPage || isUnchecked
     val isBehind get() = mustAsk || extent.head < extent.wanted
     private val isDue get() = mustAsk || isBehind && gapClosesAt <= steadyTime()
-    val isStale get() = isDue || extent.needsPins || extent.outdated.isNotEmpty()
+
+    /** It waits for the missing pushes, because they have each message as it was written. */
+    val mustRenew get() = !isBehind && (extent.doubted > 0 || extent.outdated.isNotEmpty())
+    val isStale get() = isDue || extent.needsPins || mustRenew
+
+    /** No message needs the records that follow the head. */
+    private val hasNoUse get() = tail.records.isEmpty() && (conversation.pagers.isEmpty() || tail.head == 0L)
 
     /** Applies a change to the pages that are on their way. */
     fun overtake(change: (Timeline) -> Unit) = readers.values.forEach { it += change }
@@ -39,19 +45,18 @@ internal class HistoryReader(private val session: Session, private val conversat
     }
 
     fun outdate(seq: Long?) {
-        if (seq == null || readers.isEmpty() && conversation.timelines().none { seq in it.records }) return
+        if (seq == null || seq <= tail.head && readers.isEmpty() && known(seq) == null) return
         ++outdatings
         extent.outdated += seq
     }
 
     suspend fun refresh() = refreshing.withLock {
-        val hasNoUse = tail.records.isEmpty() && (conversation.pagers.isEmpty() || tail.head == 0L)
         when {
             isDue && (hasNoUse || extent.wanted - tail.head > MAX_CACHED_MESSAGES) -> readEnd()
             extent.needsPage && tail.head >= extent.wanted -> readEnd()
             isDue -> readOn()
             extent.needsPins -> readPins()
-            else -> extent.outdated.firstOrNull()?.let { readAgain(it) }
+            mustRenew -> if (extent.doubted > 0) readDoubted() else readAgain(extent.outdated.first())
         }
         conversation.advance()
     }
@@ -68,33 +73,37 @@ internal class HistoryReader(private val session: Session, private val conversat
         return found
     }
 
+    private fun known(seq: Long) = conversation.timelines().firstNotNullOfOrNull { it.records[seq] }
+
     private suspend fun readEnd() {
-        val wanted = extent.wanted
+        val wanted = maxOf(extent.wanted, tail.head)
         val found = Timeline(1, 0)
         val page = ask(mapOf("back" to true, "limit" to CACHED_PAGE), found) ?: return
         if (page.more) page.messages.firstOrNull()?.let { found.from = it.seqBefore + 1 }
         found.head = page.end(wanted)
         extent.needsPage = false
-        if (tail.head > 0 && found.from <= tail.head + 1) {
-            conversation.appendAll(page.messages, found.head)
-        } else if (found.head > tail.head) {
+        if (found.head > tail.head && (hasNoUse || found.from > tail.head + 1)) {
             conversation.own.recognise(page.messages)
             conversation.skipTo(found.head)
+        } else if (found.head > tail.head) {
+            conversation.appendAll(page.messages, found.head)
+            conversation.invalidate() // The page lacks the revisions of earlier messages.
         }
         conversation.extend(found)
         noteEnd(wanted)
     }
 
+    /** Reads the records that were not pushed, with revisions and thread-only replies. */
     private suspend fun readOn() {
         val wanted = extent.wanted
-        val page = ask(mapOf("from" to tail.head + 1, "limit" to PAGE), Timeline(1, 0)) ?: return
+        val page = ask(mapOf("from" to tail.head + 1, "limit" to PAGE), Timeline(1, 0), folded = false) ?: return
         val hasMore = page.more && page.messages.isNotEmpty()
-        conversation.appendAll(page.messages, page.end(wanted))
+        conversation.appendAll(page.messages, if (hasMore) page.messages.last().seq else page.end(wanted))
         if (hasMore) isUnchecked = true else noteEnd(wanted)
     }
 
     /** `head` may name a message that came after the request. [wanted] was known before it. */
-    private fun HistoryPage.end(wanted: Long) = messages.lastOrNull()?.seq ?: minOf(head, wanted)
+    private fun HistoryPage.end(wanted: Long) = maxOf(messages.lastOrNull()?.seq ?: 0, minOf(head, wanted))
 
     /** History may lag behind a push for a moment, and never reaches a seq that the user may not read. */
     private fun noteEnd(wanted: Long) {
@@ -116,25 +125,39 @@ internal class HistoryReader(private val session: Session, private val conversat
         extent.needsPins = pinEvents != before
     }
 
+    private suspend fun readDoubted() {
+        val end = minOf(extent.doubted, tail.head)
+        if (tail.from <= end) {
+            val found = read(tail.from, end, true, PAGE) ?: return
+            (conversation.pagers.map { it.timeline } + tail).filter { it.thread == null }.forEach { it.renew(found) }
+            extent.doubted = found.from - 1
+        }
+        if (minOf(extent.doubted, tail.head) < tail.from) extent.doubted = 0
+    }
+
     private suspend fun readAgain(seq: Long) {
         val before = outdatings
-        val found = read(seq, seq, false, 1) ?: return
+        val found = Timeline(seq, seq)
+        ask(mapOf("from" to seq, "to" to seq), found, folded = known(seq)?.apart != true) ?: return
         found.records[seq]?.let { fresh -> conversation.timelines().forEach { it.change(seq) { fresh } } }
         if (outdatings == before) extent.outdated -= seq
     }
 
     /** Puts a page into [found], with the changes that have overtaken it. A refusal is an empty page. */
-    private suspend fun ask(fields: Fields, found: Timeline): HistoryPage? {
+    private suspend fun ask(fields: Fields, found: Timeline, folded: Boolean = true): HistoryPage? {
+        val isFolded = folded && session.isExact
+        val options = mapOf("folded" to isFolded, "shared" to ("apps" in session.features)).filterValues { it }
         val before = epoch
         val changes = ArrayList<(Timeline) -> Unit>().also { readers[found] = it }
         val page = try {
-            session.history(conversation.id, fields + ("shared" to true.takeIf { "apps" in session.features }))
+            session.history(conversation.id, fields + options)
                 ?: HistoryPage(conversation.id, head = 0, messages = emptyList(), more = false, first = 0)
         } finally {
             readers.remove(found)
         }
         if (epoch != before) return null
-        page.messages.forEach(found::put)
+        // Only folded history has the user's reactions.
+        for (x in page.messages) found.put(if (isFolded) x else x.withOwnReactions(known(x.seq)?.reacted.orEmpty()))
         changes.forEach { it(found) }
         if (page.first > 0) conversation.trim(page.first)
         conversation.own.recognise(page.messages.filter { it.seq <= tail.head })

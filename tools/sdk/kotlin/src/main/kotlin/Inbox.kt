@@ -35,7 +35,8 @@ private class Position(
  * message and that head can be read from history, so the buffer may drop it.
  */
 internal class Inbox(private val session: Session, private val rows: Rows) {
-    private val positions = LinkedHashMap(rows.load(CURSOR, Position.serializer())) // The most recent one is last.
+    private val positions = // The most recent one is last.
+        rows.load(CURSOR, Position.serializer()).toList().sortedBy { it.second.latest }.toMap(LinkedHashMap())
     private val due = LinkedHashMap(positions.filterValues { it.head > it.handled }) // They take turns.
     private val live = ArrayDeque<Message>()
     private val pushed = HashMap<String, Long>() // The highest seqs of this connection.
@@ -47,9 +48,11 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     init {
         session.listeners += ::receive
         session.resume = {
-            positions.filterValues { it.handled > 0 }.map { cursorOf(it.key, it.value.head) }.takeLast(MAX_CURSORS)
+            positions.filterValues { it.handled > 0 }.map { cursorOf(it.key, it.value.head) }.takeLast(MAX_RESUMED)
         }
     }
+
+    fun headOf(id: String) = positions[id]?.head ?: 0
 
     /** Returns the next message, and the same one until it is [handled]. */
     suspend fun peek(): Message {
@@ -139,7 +142,7 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
         frame.conversation?.run {
             if (next != null && next > 0) {
                 offer(conversation, next)
-                reach(conversation, next - 1)
+                reach(conversation, next - 1, isSkipped = skipped == true)
             }
         }
         frame.change?.run { if (seq > 0) reach(room, seq) }
@@ -173,8 +176,12 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     }
 
     /** The conversation goes up to [head], and what is missing up to there is not pushed. */
-    private fun reach(id: String, head: Long) {
+    private fun reach(id: String, head: Long, isSkipped: Boolean = false) {
         val x = touch(id)
+        if (isSkipped || x.head > 0 && session.skips(head - x.head)) {
+            x.buffer.headMap(head, true).keys.toList().forEach { pass(x, it) }
+            x.handled = maxOf(x.handled, head)
+        }
         x.head = maxOf(x.head, head)
         if (head > x.handled) x.readAt = 0
         save(id, x)
@@ -215,8 +222,9 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
         var end = x.gapEnd(if (isBeforeStart && x.start > 0) minOf(x.head, x.start - 1) else x.head)
         val size = if (buffered < MAX_BUFFERED) PAGE else SMALL_PAGE
         val since = maxOf(session.me.since, x.latest + 1).takeIf { isBeforeStart }
+        val from = if (isBeforeStart && session.skips(end)) end - session.maxBacklog + 1 else x.handled + 1
         val page = try {
-            session.history(id, mapOf("from" to x.handled + 1, "to" to end, "since" to since, "limit" to size))
+            session.history(id, mapOf("from" to from, "to" to end, "since" to since, "limit" to size))
         } catch (e: ParleyException) {
             x.readAt = steadyTime() + maxOf(e.retryAfterMs, REFRESH_PAUSE)
             return

@@ -1,5 +1,6 @@
 package parley.chat
 
+import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.delay
 import parley.chat.model.ServerFrame
 
@@ -31,6 +32,22 @@ internal abstract class Live(protected val session: Session) {
         } finally {
             session.listeners -= listener
         }
+    }
+}
+
+/** Calls [present] after each change. A costly one is followed by a pause, so that it covers several changes. */
+internal suspend fun Session.keepShowing(present: () -> Unit): Nothing {
+    while (true) {
+        val begun = steadyTime()
+        present()
+        val (cost, next) = steadyTime() - begun to changed.next
+        try {
+            if (cost > 1) delay(minOf(4 * cost, REFRESH_PAUSE))
+        } catch (e: CancellationException) {
+            if (next.isCompleted) present() // A logout has emptied the screen.
+            throw e
+        }
+        next.await()
     }
 }
 

@@ -7,7 +7,9 @@ import parley.chat.model.ServerFrame
 
 /** The cursors of the furthest other member, and a setting of the room. */
 @Serializable
-private data class Marks(val delivered: Long = 0, val read: Long = 0, val threadsApart: Boolean = false)
+internal data class Marks(val delivered: Long = 0, val read: Long = 0, val threadsApart: Boolean = false)
+
+internal fun Rows.marksOf(id: String) = get(CACHED_MEMBERS + id, Marks.serializer()) ?: Marks()
 
 /** Follows the receipts and the typing of a conversation's other members. */
 internal class Members(session: Session, private val rows: Rows, private val id: String) : Live(session) {
@@ -16,7 +18,7 @@ internal class Members(session: Session, private val rows: Rows, private val id:
     private val typingUntil = LinkedHashMap<String, Long>()
     private val ownId = userId(session.me.user)
     private var marks: Marks
-        get() = rows.get(CACHED_MEMBERS + id, Marks.serializer()) ?: Marks()
+        get() = rows.marksOf(id)
         set(value) = rows.put(CACHED_MEMBERS + id, Marks.serializer(), value)
 
     val keepsThreadsApart get() = marks.threadsApart

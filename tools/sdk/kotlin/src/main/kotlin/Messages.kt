@@ -8,6 +8,7 @@ import parley.chat.model.Message
 import parley.chat.model.RevisionKind
 import parley.chat.model.RevisionMessage
 import parley.chat.model.SendMessageBody
+import parley.chat.model.Tally
 import parley.chat.model.TombstoneMessage
 import parley.chat.model.TombstoneWhy
 
@@ -37,6 +38,9 @@ internal val Message.mayBeApart: Boolean
 internal val Message.names: List<String>
     get() = ((this as? EventMessage)?.members ?: (this as? ContentMessage)?.mentionSpans?.map { it.user }).orEmpty() +
         sender
+
+internal val Message.reacted: Set<String>
+    get() = (this as? ContentMessage)?.run { ownReactions?.intersect(reactions.orEmpty().keys) }.orEmpty()
 
 internal val Message.isNeverShown: Boolean
     get() = aside != null || (this is EventMessage && eventKind == EventKind.MEMBERS_CHANGED)
@@ -73,11 +77,38 @@ internal fun Message.revised(x: RevisionMessage): Message = when {
     else -> this
 }
 
-/** Returns the poll after a vote or its end. The event's `chosen` is that of its sender. */
-internal fun Message.tallied(event: EventMessage, user: String): Message {
-    val next = event.tally
+internal fun Message.withOwnReactions(names: Set<String>): Message =
+    if (this is ContentMessage) copy(ownReactions = names.toList().ifEmpty { null }) else this
+
+/** Notes a revision by the user, if it is a reaction. */
+internal fun Message.withOwnReaction(x: RevisionMessage): Message = when (x.change) {
+    RevisionKind.REACT -> withOwnReactions(reacted + setOfNotNull(x.reaction))
+    RevisionKind.UNREACT -> withOwnReactions(reacted - setOfNotNull(x.reaction))
+    else -> this
+}
+
+/** Returns the record that the node will make of a waiting revision of [message]. */
+internal fun RevisionMessage.after(message: ContentMessage): RevisionMessage {
+    val others = (message.reactions?.get(reaction) ?: 0) - if (reaction in message.reacted) 1 else 0
+    val count = if (change == RevisionKind.REACT) others + 1 else others
+    return copy(seq = (message.edited ?: message.seq) + 1, count = count)
+}
+
+/** Returns the poll after a vote or its end. The tally's `chosen` is that of the voter. */
+internal fun Message.tallied(next: Tally?, isOwn: Boolean): Message {
     if (this !is ContentMessage || next == null || next.seq <= (tally?.seq ?: 0)) return this
-    return copy(tally = if (event.sender == user) next else next.copy(chosen = tally?.chosen))
+    return copy(tally = if (isOwn) next else next.copy(chosen = tally?.chosen))
+}
+
+/** Returns the poll as it will be once the node has the user's vote. */
+internal fun Message.voted(options: List<Long>): Message {
+    if (this !is ContentMessage || poll == null || tally?.ended == true) return this
+    val old = tally ?: Tally(poll.options.map { 0L }, voters = 0, seq = 0)
+    fun gain(counts: (List<Long>) -> Boolean) =
+        (if (counts(options)) 1 else 0) - if (counts(old.chosen.orEmpty())) 1 else 0
+    val counts = old.counts.mapIndexed { i, count -> count + gain { i.toLong() in it } }
+    val chosen = options.distinct().sorted().ifEmpty { null }
+    return copy(tally = old.copy(counts = counts, voters = old.voters + gain { it.isNotEmpty() }, chosen = chosen))
 }
 
 internal fun Message.withReplies(count: Long?, last: Long?): Message = when (this) {

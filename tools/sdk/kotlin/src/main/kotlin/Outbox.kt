@@ -8,7 +8,11 @@ import kotlinx.coroutines.supervisorScope
 import kotlinx.serialization.json.JsonObject
 import parley.chat.model.Error
 import parley.chat.model.Sent
+import parley.chat.model.ServerFrame
+import parley.chat.model.Tally
 import java.util.UUID
+
+private const val RESTORED = "restored"
 
 /** Sends each entry until it is stored or refused for good (docs/build/clients.md, "Sending"). */
 internal class Outbox(
@@ -19,21 +23,23 @@ internal class Outbox(
     private val uploads: Uploads,
     private val onStored: (Entry, Sent) -> Unit,
 ) {
-    private val entries = rows.load(OUTBOX, Entry.serializer()).values.associateByTo(LinkedHashMap()) { it.key }
+    private val entries = rows.load(OUTBOX, Entry.serializer()).values.sortedBy { it.order }
+        .associateByTo(LinkedHashMap()) { it.key }
     private val inFlight = HashSet<Long>()
     private val notBefore = HashMap<String, Long>() // The conversations that wait after an error.
     private val asking = HashSet<String>() // The conversations that wait to learn whether they are sealed.
     private val askedOn = HashMap<String, Connection>() // A refusal holds only for the entries that are waiting.
-    private val outcomes = HashMap<Long, Outcome>()
+    private val outcomes = HashMap<Long, Outcome<*>>()
     private val obsolete = HashSet<String>() // These copies wait until the store has lost their entries.
-    private var lastKey = entries.keys.lastOrNull() ?: 0
+    private var lastKey = entries.values.lastOrNull()?.order ?: 0
     var onUnchanged: (Entry) -> Unit = {}
+    var onVoted: (conversation: String, seq: Long, Tally) -> Unit = { _, _, _ -> }
     val unsent = MutableStateFlow(entries.values.map { it.unsent })
 
     init {
         uploads.keepOnly(entries.values.flatMapTo(HashSet()) { it.copies })
         session.listeners += { frame ->
-            if (session.isReset(frame)) refuseRevisions()
+            if (session.isReset(frame)) forgetSeqs()
             if (frame.session != null) {
                 entries.values.filter { !it.isCopying }.forEach { it.work?.cancel() } // Its network may be gone.
                 pump()
@@ -48,12 +54,19 @@ internal class Outbox(
     fun filesOf(key: Long) = entries[key]?.takeIf { !it.isCopying }?.copies.orEmpty().map(uploads::fileOf)
 
     /** The entry takes its place at once, and is durable when this returns. */
-    suspend fun add(conversation: String, request: String, fields: JsonObject, files: List<OutgoingFile>): Outcome {
+    suspend fun <T> add(
+        conversation: String,
+        request: String,
+        fields: JsonObject,
+        files: List<OutgoingFile>,
+        unseenFrom: Long,
+        answerIn: (ServerFrame) -> T?,
+    ): Outcome<T> {
         if (entries.size >= MAX_OUTBOX) throw RefusedException("outbox_full", "$MAX_OUTBOX messages are waiting", true)
-        lastKey = maxOf(lastKey + 1, session.now()) // The cache may have keys of an earlier chat.
+        val unsent = Unsent(nextKey(), conversation, request, fields)
         val copies = files.map { "$COPY${UUID.randomUUID()}" }
-        val entry = Entry(Unsent(lastKey, conversation, request, fields), written = session.now(), copies = copies)
-        val outcome = Outcome(CompletableDeferred()) { tasks.spawn { discard(entry.key) } }
+        val entry = Entry(unsent, written = session.now(), copies = copies, unseenFrom = unseenFrom)
+        val outcome = Outcome(CompletableDeferred(), answerIn) { tasks.spawn { discard(entry.key) } }
         entries[entry.key] = entry
         outcomes[entry.key] = outcome
         if (files.isNotEmpty()) copy(entry, files)
@@ -79,6 +92,22 @@ internal class Outbox(
         if (entries[key]?.unsent?.refusal != null) cancel(key)
     }
 
+    /** Puts a refused entry at the end, where it gets a new counter. Returns false for any other entry. */
+    suspend fun retry(key: Long): Boolean {
+        val entry = entries[key]?.takeIf { (it.unsent.refusal?.code ?: RESTORED) != RESTORED } ?: return false
+        entries -= key
+        entries[key] = entry
+        entry.unsent = entry.unsent.copy(refusal = null)
+        entry.retried = nextKey()
+        entry.device = ""
+        entry.uploadedOn = null
+        save(entry)
+        publish()
+        pump()
+        rows.commit()
+        return true
+    }
+
     /** Forgets all entries for a logout, which then empties the store. */
     fun clear() {
         entries.values.flatMapTo(obsolete) { it.copies }
@@ -95,13 +124,10 @@ internal class Outbox(
     fun deleteCopies(ofAll: Boolean) =
         uploads.delete(obsolete.toList() + if (ofAll) entries.values.flatMap { it.copies } else emptyList())
 
-    /** Tells whether entries wait for the conversation, and none of them can be `apart`. */
-    fun writesToTimeline(conversation: String): Boolean {
-        val waiting = unsent.value.filter { it.conversation == conversation && it.refusal == null }
-        return waiting.isNotEmpty() && waiting.all { it.request == "send" && "thread" !in it.fields }
-    }
-
     fun abandon(error: ParleyException) = outcomes.values.forEach { it.result.completeExceptionally(error) }
+
+    /** The cache may have keys of an earlier chat. */
+    private fun nextKey() = maxOf(lastKey + 1, session.now()).also { lastKey = it }
 
     private fun pump() {
         val connection = session.online ?: return
@@ -119,6 +145,10 @@ internal class Outbox(
             }
             // A later entry must not overtake a file that has to be uploaded again.
             if (entry.copies.isNotEmpty()) blocked += entry.conversation
+            if (entry.vote != null) { // It has no counter, so it goes alone.
+                blocked += entry.conversation
+                if (entry.conversation in counters) continue
+            }
             if (entry.work != null) continue
             if (entry.key !in inFlight) {
                 if (entry.copies.isNotEmpty() && entry.uploadedOn !== connection && !isBarred(entry)) {
@@ -217,18 +247,12 @@ internal class Outbox(
         rows.commit()
         var pause = 0L
         try {
-            val fields = entry.unsent.fields + mapOf("counter" to entry.counter, "previous" to previous)
-            val plainFor = entry.conversation.takeIf { entry.isPlain }
-            val sent = when {
-                entry.device.isEmpty() -> throw sealedOnly()
-                entry.device != device || isBarred(entry) -> find(entry, device)
-                else -> sealed.guard(plainFor) { connection.request(entry.unsent.request, fields).sent }
-            }
-            if (sent != null) {
-                entry.sent = sent
-                onStored(entry, sent)
+            if (entry.device.isEmpty()) throw sealedOnly()
+            val vote = entry.vote
+            val answer = if (vote != null) vote(connection, entry, vote) else send(connection, entry, device, previous)
+            if (answer != null) {
                 remove(entry)
-                outcomes.remove(entry.key)?.result?.complete(sent)
+                outcomes.remove(entry.key)?.complete(answer)
             }
         } catch (e: ParleyException) {
             if (isTransient(e)) {
@@ -250,6 +274,28 @@ internal class Outbox(
         }
     }
 
+    private suspend fun send(connection: Connection, entry: Entry, device: String, previous: Long): ServerFrame? {
+        val unseenFrom = entry.unseenFrom.takeIf { session.isExact }
+        val fields = mapOf("counter" to entry.counter, "previous" to previous, "unseen_from" to unseenFrom)
+        val mayHaveArrived = entry.device != device || isBarred(entry)
+        val sent = (if (mayHaveArrived) find(entry, device) else request(connection, entry, fields).sent) ?: return null
+        entry.sent = sent
+        onStored(entry, sent)
+        return ServerFrame(sent = sent)
+    }
+
+    /** A vote replaces the earlier one, so repeating it is harmless. */
+    private suspend fun vote(connection: Connection, entry: Entry, vote: Vote): ServerFrame? =
+        request(connection, entry, emptyMap()).tally?.let {
+            onVoted(entry.conversation, vote.seq, it)
+            ServerFrame(tally = it)
+        }
+
+    private suspend fun request(connection: Connection, entry: Entry, more: Fields): ServerFrame =
+        sealed.guard(entry.conversation.takeIf { entry.isPlain }) {
+            connection.request(entry.unsent.request, entry.unsent.fields + more)
+        }
+
     /** Looks in history for an entry that left as another device, or before the sealing. If missing, it is new. */
     private suspend fun find(entry: Entry, device: String): Sent? {
         if (entry.device != device) delay(LATE_ARRIVAL - (session.now() - entry.tried) / 1000)
@@ -266,13 +312,17 @@ internal class Outbox(
         return null
     }
 
-    private fun refuseRevisions() {
-        val error = RefusedException("restored", "the node was restored, so the seq may be that of another message")
-        entries.values.filter { it.unsent.request == "revise" && it.unsent.refusal == null }
-            .forEach { refuse(it, error) }
+    /** It also covers refused entries, because a retry would use their seqs. */
+    private fun forgetSeqs() {
+        val error = RefusedException(RESTORED, "the node was restored, so the seq may be that of another message")
+        for (entry in entries.values.toList()) {
+            entry.unseenFrom = 1
+            if (entry.namesSeq) refuse(entry, error) else save(entry)
+        }
     }
 
     private fun refuse(entry: Entry, error: ParleyException) {
+        if (entry.unsent.refusal?.code == RESTORED) return
         val outcome = outcomes.remove(entry.key)
         if (error.code == "unchanged") onUnchanged(entry)
         if (outcome?.isAwaited == true || error.code == "unchanged") remove(entry)

@@ -20,8 +20,9 @@ internal class Pager(
     private var wasAtEnd = true
 
     val isAtEnd get() = timeline.head >= tail.head
-    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || reader.isBehind && timeline.records.isEmpty()
-    val isCurrent get() = !isLoading && !reader.isBehind && doubted == 0L
+    private val isShort get() = timeline.records.size < if (thread == null) 1 else pageSize
+    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || (reader.isBehind || doubted > 0) && isShort
+    val isCurrent get() = !isLoading && !reader.isBehind && !reader.mustRenew && doubted == 0L
 
     override val isStale: Boolean get() {
         fill()
@@ -64,7 +65,10 @@ internal class Pager(
     fun fill() {
         anchor?.takeIf { it <= tail.head }?.let(::jump)
         if (!reader.isBehind) anchor = null // No message has that seq.
+        val range = timeline.from to timeline.head
         take(tail)
+        // Folded history has no thread-only replies, so the cache may lack some.
+        if (thread != null && range != timeline.from to timeline.head) doubted = timeline.head
         timeline.expire(session::hasPassed)
     }
 
@@ -88,11 +92,11 @@ internal class Pager(
     }
 
     private suspend fun readAgain() {
-        val before = timeline
+        val (before, end) = timeline to doubted
         val isCached = thread == null && doubted in tail.from..tail.head
         val page = if (isCached) tail else reader.read(1, doubted, true, limit, thread)
-        if (page == null || timeline !== before) return
-        val first = timeline.records.keys.firstOrNull() ?: timeline.from
+        if (page == null || timeline !== before || doubted != end) return
+        val first = if (isShort) timeline.from else timeline.records.firstKey()
         if (page.from <= first) timeline.from = page.records.lowerKey(first)?.let { it + 1 } ?: page.from
         timeline.renew(page)
         doubted = if (page.from <= first) 0 else page.from - 1

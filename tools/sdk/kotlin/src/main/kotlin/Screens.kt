@@ -17,12 +17,13 @@ internal class Screens(
     private val session: Session,
     private val tasks: Tasks,
     private val cache: Cache,
-    private val marks: ReadMarks,
+    marks: ReadMarks,
 ) {
+    private val shownList = ShownList(cache, marks.waiting, session.me.user)
     var isCaching = false
         private set
-    val conversations: Flow<List<Conversation>> = follow { show { listed(emptyList()) } }
-    val list: Flow<List<ListRow>> = follow { show { listed(cache.lastPending())?.map(cache.list::named) } }
+    val conversations: Flow<List<Conversation>> = follow { show { listed(emptyMap()) } }
+    val list: Flow<List<ListRow>> = follow { show { listed(cache.pending())?.map(shownList::named) } }
 
     fun view(id: String, last: Int): Flow<List<Message>> = follow {
         val conversation = cache.of(id)
@@ -70,8 +71,8 @@ internal class Screens(
         yield()
     }
 
-    private fun listed(pending: Collection<Entry>) =
-        cache.list.takeIf { it.isKnown || session.isUnreachable }?.items(marks.waiting, pending)
+    private fun listed(pending: Map<String, List<Entry>>) =
+        if (cache.list.isKnown || session.isUnreachable) shownList.items(pending) else null
 
     /** The flow completes when the chat ends. */
     private fun <T> follow(run: suspend SendChannel<T>.() -> Unit): Flow<T> = channelFlow {
@@ -81,10 +82,7 @@ internal class Screens(
 
     /** Sends each value that is not null. */
     private suspend fun <T> SendChannel<T>.show(present: () -> T?) {
-        while (true) {
-            present()?.let(::trySend)
-            session.changed.await()
-        }
+        session.keepShowing { present()?.let(::trySend) }
     }
 
     private suspend fun <T> SendChannel<T>.show(part: Live, present: () -> T?) = coroutineScope {

@@ -32,6 +32,10 @@ internal class Identity(
     var since: Long = 0,
     /** The device was logged out, and has not yet asked for what it missed. */
     var isBehind: Boolean = false,
+    var accountCreated: Long? = null,
+    var deviceCreated: Long? = null,
+    /** The microseconds by which the node's clock was ahead of the wall clock at the last login. */
+    var clockOffset: Long = 0,
 )
 
 /** Keeps a device logged in (docs/build/clients.md, "Coming back"). */
@@ -66,10 +70,14 @@ internal class Session(
     private var failures = 0
     private var skipsBackoff = false
     private var expectsLateLogin = true
+    private var isStillLoggedIn = false // The last refusal was due to another device's logout.
+    private var wasNewTokenRefused = false
     var isAway = false
         private set
-    private var steadyOffset = (System.currentTimeMillis() - steadyTime()) * 1000
-    private var wallOffset = 0L
+    private var steadyOffset = (System.currentTimeMillis() - steadyTime()) * 1000 + me.clockOffset
+
+    val isExact get() = "exact_list" in features
+    val maxBacklog get() = if (isExact) options.maxBacklog else 0
 
     init {
         if (me.user != user) throw StoreException("the store belongs to ${me.user}, not to $user")
@@ -80,12 +88,16 @@ internal class Session(
 
     /** Also asks the wall clock, because the steady one stops while the machine sleeps. */
     fun hasPassed(time: Long?): Boolean =
-        time != null && time <= maxOf(now(), System.currentTimeMillis() * 1000 + wallOffset)
+        time != null && time <= maxOf(now(), System.currentTimeMillis() * 1000 + me.clockOffset)
+
+    /** Tells whether the device skips so many missed records of a conversation. */
+    fun skips(records: Long) = maxBacklog in 1..<records
 
     fun save() = rows.put(IDENTITY, Identity.serializer(), me)
 
-    /** Tells a listener whether this is the `welcome` of another deployment or incarnation. */
+    /** Tells a listener whether this frame names another deployment, incarnation or account, so that seqs are void. */
     fun isReset(frame: ServerFrame): Boolean {
+        frame.session?.accountCreated?.let { return it != (me.accountCreated ?: it) }
         val welcome = frame.welcome?.takeIf { me.deployment.isNotEmpty() } ?: return false
         return welcome.deployment != me.deployment || (welcome.incarnation ?: ORIGINAL) != me.incarnation
     }
@@ -172,8 +184,14 @@ internal class Session(
     private suspend fun logIn(to: Connection) {
         to.request("hello", mapOf("agent" to "parley-chat-kotlin", "user" to user, "features" to listOf("rich")))
         val given = credentials ?: Token(me.token)
-        val fields =
-            mapOf("name" to user, "kind" to options.kind, "label" to options.label, given.field to given.secret)
+        val fields = mapOf(
+            "name" to user,
+            "kind" to options.kind,
+            "label" to options.label,
+            given.field to given.secret,
+            "row_updates" to true.takeIf { isExact },
+            "max_backlog" to maxBacklog.takeIf { it > 0 },
+        )
         to.request("login", fields + if (given is Token) "resume" to resume() else "device" to me.word)
         if (isAway) tellPresence()
     }
@@ -187,30 +205,48 @@ internal class Session(
             learn(it.elsewhere)
             skipsBackoff = it.elsewhere.isNotEmpty() && online != null
         }
-        if (frame.closing != null || online == null) refusalOf(frame)?.let { throw it }
-        frame.session?.takeIf { online == null }?.let { accept(it.device, it.token, it.time) }
+        if (frame.closing != null || online == null) {
+            isStillLoggedIn = (frame.error?.stillLoggedIn ?: frame.closing?.stillLoggedIn) == true
+            refusalOf(frame)?.let { throw it }
+        }
+        frame.session?.takeIf { online == null }?.let { accept(it.device, it.token, it.time, it.deviceCreated) }
         listeners.toList().forEach { it(frame) }
         changed.fire()
+        if (isReset(frame)) {
+            if (me.since != 0L) me.isBehind = true
+            me.accountCreated = null
+        }
+        frame.session?.accountCreated?.let {
+            me.accountCreated = it
+            save()
+        }
         frame.welcome?.let {
             learn(it.nodes)
             features = it.features
-            if (isReset(frame) && me.since != 0L) me.isBehind = true
             me.deployment = it.deployment
             me.incarnation = it.incarnation ?: ORIGINAL
         }
     }
 
-    private fun accept(device: String, token: String?, time: Long) {
+    private fun accept(device: String, token: String?, time: Long, deviceCreated: Long?) {
         steadyOffset = time - steadyTime() * 1000
-        wallOffset = time - System.currentTimeMillis() * 1000
+        me.clockOffset = time - System.currentTimeMillis() * 1000
         credentials?.let {
             me.isLent = it is Token
             me.token = if (it is Token) it.secret else token.orEmpty()
         }
         me.devices = (listOf(device) + me.devices).distinct().take(16)
-        if (me.since == 0L) me.since = time else me.isBehind = me.isBehind || me.isLent || credentials != null
+        // An older node does not tell whether it has kept the device of a short token.
+        val isSameDevice = if (deviceCreated == null) {
+            !me.isLent && credentials == null
+        } else {
+            deviceCreated == me.deviceCreated && (me.isLent || credentials == null)
+        }
+        if (me.since == 0L) me.since = time else me.isBehind = me.isBehind || !isSameDevice
+        me.deviceCreated = deviceCreated
         save()
         credentials = null
+        wasNewTokenRefused = false
         failures = 0
         online = connection
         isUnreachable = false
@@ -228,18 +264,25 @@ internal class Session(
         val wasOnline = online != null
         val given = credentials
         val wasExpected = expectsLateLogin
+        val keepsCache = isStillLoggedIn || error.code == "token_expired"
+        isStillLoggedIn = false
         online = null
         credentials = given as? Password // A token may expire while the node is away.
         expectsLateLogin = error.code != "replaced"
         if (error.code == "replaced") return wasExpected
         if (error.code in setOf("revoked", "wrong_credentials", "token_expired") && me.token.isNotEmpty()) {
-            if (error.code != "token_expired") onLoggedOut()
+            if (!keepsCache) onLoggedOut()
             me.token = ""
             save()
             skipsBackoff = true
             return error.code != "revoked"
         }
         if (wasOnline) return error.code !in setOf("displaced", "locked")
+        // A logout may have ended a new short token on its way here.
+        if (error.code == "wrong_credentials" && given is Token && (keepsCache || !wasNewTokenRefused)) {
+            wasNewTokenRefused = true
+            return true
+        }
         return error.isRetryable || error.code == "token_expired" && given is Token
     }
 }

@@ -10,6 +10,8 @@ internal class Extent(
     var head: Long = 0,
     /** The highest seq that is known to exist. */
     var wanted: Long = 0,
+    /** The messages up to here must be read again. */
+    var doubted: Long = 0,
     /** The time of the last activity. */
     var active: Long = 0,
     /** The time at which the first stored message disappears. */
@@ -19,12 +21,12 @@ internal class Extent(
     var needsPage: Boolean = false,
     var keepsPins: Boolean = false,
     var needsPins: Boolean = false,
-    /** Only the node has the annotations, replies or reactions of these messages. */
+    /** These messages must be read again. */
     val outdated: MutableSet<Long> = HashSet(),
     /** The node has stored these own entries behind [head]. Windows show them until their records come. */
     val answered: MutableList<Entry> = ArrayList(),
-    /** The seq of the user's last change of each reaction, by message. It is negative after `unreact`. */
-    val reacted: MutableMap<Long, MutableMap<String, Long>> = LinkedHashMap(),
+    /** Release 0.4.0 kept the user's reactions here, by message. A negative value stands for `unreact`. */
+    var reacted: Map<Long, Map<String, Long>> = emptyMap(),
 )
 
 /** The rows of one conversation in the store. Its messages are decoded at their first use. */
@@ -45,12 +47,14 @@ internal class StoredMessages(private val id: String, private val extent: Extent
         extent.from = if (extent.isLeft) tail.head + 1 else tail.from
         extent.expires = (next.values.map { it.expiry } + extent.answered.map { it.sent?.expires })
             .filterNotNull().minOrNull()
+        extent.reacted = emptyMap()
         rows.put(CACHED_EXTENT + id, Extent.serializer(), extent)
     }
 
     private fun load(prefix: String, timeline: Timeline) = timeline.apply {
         for ((seq, record) in rows.load("$prefix$id/", Message.serializer())) {
-            records[record.seq] = record
+            val own = extent.reacted[record.seq]?.filterValues { it > 0 }?.keys
+            records[record.seq] = own?.let(record::withOwnReactions) ?: record
             saved["$prefix$id/$seq"] = record
         }
     }

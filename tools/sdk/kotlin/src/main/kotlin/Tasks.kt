@@ -19,7 +19,8 @@ internal fun steadyTime(): Long = (System.nanoTime() - origin) / 1_000_000
 
 /** Wakes all coroutines that are waiting at this moment. */
 internal class Signal {
-    private var next = CompletableDeferred<Unit>()
+    var next = CompletableDeferred<Unit>()
+        private set
 
     fun fire() {
         next.complete(Unit)

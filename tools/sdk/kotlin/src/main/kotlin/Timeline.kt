@@ -3,9 +3,9 @@ package parley.chat
 import parley.chat.model.ContentMessage
 import parley.chat.model.EventMessage
 import parley.chat.model.Message
-import parley.chat.model.RevisionKind
 import parley.chat.model.RevisionMessage
 import parley.chat.model.TombstoneMessage
+import parley.chat.model.TombstoneWhy
 import java.util.TreeMap
 
 /**
@@ -31,8 +31,10 @@ internal class Timeline(var from: Long, var head: Long, val thread: Long? = null
 
     /** Applies a record to the message that it names. Applying it again changes nothing. */
     fun fold(record: Message, user: String) = when (record) {
-        is RevisionMessage -> change(record.target) { it.revised(record) }
-        is EventMessage -> change(record.target) { it.tallied(record, user) }
+        is RevisionMessage -> change(record.target) {
+            (if (record.sender == user) it.withOwnReaction(record) else it).revised(record)
+        }
+        is EventMessage -> change(record.target) { it.tallied(record.tally, isOwn = record.sender == user) }
         else -> change(record.threadRoot) { it.withReply(record.seq) }
     }
 
@@ -77,7 +79,9 @@ internal class Timeline(var from: Long, var head: Long, val thread: Long? = null
     fun shown(): List<Message> =
         records.values.filter { isShown(it) && !it.isErasedRevision(records.lowerEntry(it.seq)?.value) }
 
-    private fun isShown(record: Message) = thread != null || record.apart != true
+    /** The node takes a recalled or expired reply out of its thread. */
+    private fun isShown(x: Message) =
+        if (thread == null) x.apart != true else (x as? TombstoneMessage)?.why != TombstoneWhy.RECALLED
 
     private fun select(source: Timeline, first: Long, last: Long) = source.records.subMap(first, last + 1).values
         .filter { isShown(it) && (source.thread == thread || it.threadRoot == thread) }
@@ -93,10 +97,16 @@ internal fun rowsOf(
     val rows = ArrayList(stored)
     for (entry in entries) {
         val draft = entry.draft(user)
-        val target = ((draft as? RevisionMessage)?.target ?: draft.threadRoot).takeIf { entry.unsent.refusal == null }
-        val index = if (target == null) -1 else rows.indexOfLast { it.message.seq == target }
-        if (index >= 0) rows[index] = rows[index].foreseen(draft)
-        if (draft !is RevisionMessage && isAppended(draft)) {
+        val target = (draft as? RevisionMessage)?.target ?: draft.threadRoot ?: entry.vote?.seq
+        val index = if (target == null ||
+            entry.unsent.refusal != null
+        ) {
+            -1
+        } else {
+            rows.indexOfLast { it.message.seq == target }
+        }
+        if (index >= 0) rows[index] = rows[index].run { copy(message = message.foreseen(entry, draft)) }
+        if (draft is ContentMessage && isAppended(draft)) {
             rows += WindowRow(ownKey(entry.key), draft, entry.unsent.takeIf { entry.sent == null }, entry.progress)
         }
     }
@@ -111,13 +121,9 @@ internal fun keyOf(x: Message) = if (x.seq > 0) "${x.seq}" else "live-${x.sender
 private fun Message.isErasedRevision(before: Message?) =
     this is TombstoneMessage && apart != true && ordinal == before?.ordinal
 
-/** Returns the row as it will be once the node has stored an own reply or revision. */
-private fun WindowRow.foreseen(draft: Message): WindowRow {
-    val x = message
-    if (draft !is RevisionMessage) return copy(message = x.withReplies((x.replyCount ?: 0) + 1, x.lastReplySeq))
-    if (x !is ContentMessage) return this
-    val reaction = setOfNotNull(draft.reaction)
-    val next = if (draft.change == RevisionKind.REACT) reacted + reaction else reacted - reaction
-    val count = (x.reactions?.get(draft.reaction) ?: 0) + next.size - reacted.size
-    return copy(message = x.revised(draft.copy(seq = (x.edited ?: x.seq) + 1, count = count)), reacted = next)
+/** Returns the message as it will be once the node has an own reply, revision or vote. */
+private fun Message.foreseen(entry: Entry, draft: Message): Message = when {
+    draft is ContentMessage -> withReplies((replyCount ?: 0) + 1, lastReplySeq)
+    draft is RevisionMessage && this is ContentMessage -> withOwnReaction(draft).revised(draft.after(this))
+    else -> entry.vote?.let { voted(it.options) } ?: this
 }

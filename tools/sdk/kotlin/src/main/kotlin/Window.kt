@@ -78,10 +78,7 @@ class Window internal constructor(
     private suspend fun follow(at: Long?): Unit = cache.watch(conversation, pager, at) {
         coroutineScope {
             for (part in listOf(permissions, members)) launch(start = CoroutineStart.UNDISPATCHED) { part.follow() }
-            while (true) {
-                publish()
-                session.changed.await()
-            }
+            session.keepShowing { publish() }
         }
     }
 
@@ -95,7 +92,10 @@ class Window internal constructor(
         val typing = members.typing()
         val people = cache.people.show(id, rows.map { it.message } + pins, typing)
         val state = WindowState(
-            rows.map { it.copy(name = people[it.message.sender]?.shownName, receipt = members.receiptOf(it.message)) },
+            rows.map {
+                val x = it.message
+                it.copy(name = people[x.sender]?.shownName, receipt = members.receiptOf(x), reacted = x.reacted)
+            },
             pager.timeline.isAtStart, pager.isAtEnd, pager.isLoading && !session.isUnreachable,
             pins, typing, people, permissions.can, id in sealed,
         )

@@ -12,14 +12,14 @@ data class WindowRow(
     val key: String,
     /** Its `seq` is 0 while it is in the outbox. */
     val message: Message,
-    /** The entry of the outbox, for [Chat.cancel], or with a refusal for [Chat.discard]. */
+    /** The entry of the outbox, for [Chat.cancel], or with a refusal for [Chat.retry] and [Chat.discard]. */
     val unsent: Unsent? = null,
     /** The uploaded share of its files, from 0 to 1. */
     val progress: Double? = null,
     /** The sender's display name, once the chat has the profile. */
     val name: String? = null,
     val receipt: ReceiptState? = null,
-    /** The user's own reactions, as far as this device has seen them. */
+    /** The user's own reactions. */
     val reacted: Set<String> = emptySet(),
 )
 

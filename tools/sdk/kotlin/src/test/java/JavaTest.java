@@ -1,5 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.util.Arrays;
@@ -11,12 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import parley.chat.Chat;
+import parley.chat.ChatOptions;
 import parley.chat.FileStore;
 import parley.chat.NoStore;
 import parley.chat.Node;
 import parley.chat.RefusedException;
 import parley.chat.Token;
 import parley.chat.model.ErrorCode;
+import parley.chat.model.ImportAccountBody;
+import parley.chat.model.PollInput;
 import parley.chat.model.SendMessageBody;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -69,6 +74,48 @@ class JavaTest {
     assertEquals(ErrorCode.UNKNOWN_USER, ((RefusedException) cause).getCode());
     chat.close();
     listening.join();
+  }
+
+  @Test
+  void theStoreHasAnEnqueuedMessageAndAVoteWithoutANetwork(@TempDir File folder) {
+    String to = "@" + ada.name;
+    SendMessageBody poll = text("Lunch?");
+    poll.setPoll(new PollInput(Arrays.asList("pizza", "ramen")));
+    ChatOptions offline = new ChatOptions(null, null, Node.noNetwork);
+    try (Chat chat =
+        Chat.connectAsync(Node.url, ada.name, new FileStore(folder), offline, device -> ada.token).join()) {
+      chat.enqueueAsync(to, poll).join();
+      chat.enqueueVoteAsync(to, 1, Arrays.asList(1L)).join();
+    }
+    try (Chat chat = Chat.connectAsync(Node.url, ada.name, new FileStore(folder), device -> ada.token).join()) {
+      assertEquals(3, chat.enqueueAsync(to, text("after the vote")).join().doneAsync().join().getSeq());
+      assertEquals(Arrays.asList(1L), chat.votesAsync(to, 1).join().getReactions().get(0).getChosen());
+      assertEquals(Arrays.asList(1L, 0L), chat.voteAsync(to, 1, Arrays.asList(0L)).join().getCounts());
+    }
+  }
+
+  @Test
+  void aRefusedMessageIsRetriedAfterLaterOnes() {
+    String to = "@late-" + bob.name;
+    try (Chat chat = connect(ada)) {
+      CompletableFuture<Long> refused = new CompletableFuture<>();
+      chat.subscribe(
+          chat.getUnsent(),
+          all -> all.stream().filter(x -> x.getRefusal() != null).forEach(x -> refused.complete(x.getKey())));
+      chat.enqueueAsync(to, text("first")).join();
+      long key = refused.join();
+      Node.backend.importAccountAsync(to, new ImportAccountBody()).join();
+      assertEquals(1, chat.sendAsync(to, "second").join().getSeq());
+      assertTrue(chat.retryAsync(key).join());
+      assertFalse(chat.retryAsync(key).join());
+      assertEquals(3, chat.sendAsync(to, "third").join().getSeq());
+    }
+  }
+
+  private static SendMessageBody text(String text) {
+    SendMessageBody body = new SendMessageBody();
+    body.setText(text);
+    return body;
   }
 
   private static Chat connect(Node.User user) {

@@ -23,6 +23,7 @@ import kotlinx.serialization.json.JsonElement
 import kotlinx.serialization.json.JsonObject
 import kotlinx.serialization.json.JsonPrimitive
 import kotlinx.serialization.json.buildJsonObject
+import kotlinx.serialization.json.decodeFromJsonElement
 import kotlinx.serialization.json.encodeToJsonElement
 import kotlinx.serialization.json.jsonObject
 import kotlinx.serialization.json.jsonPrimitive
@@ -31,9 +32,11 @@ import parley.chat.model.ContentMessage
 import parley.chat.model.SendMessageBody
 import parley.chat.model.Sent
 import java.io.File
+import java.net.URI
 
 // Lets the conformance suite drive the library (tests/clients/README.md).
 
+private val contentFields = setOf("text", "thread", "mentions", "reply_to", "poll")
 private val empty = JsonObject(emptyMap())
 
 private inline fun <reified T> named(name: String, value: T) =
@@ -60,6 +63,7 @@ private fun WindowRow.asJson() = extended(
     "name" to name,
     "file" to (message as? ContentMessage)?.run { file ?: attachments?.firstOrNull() }?.name,
     "receipt" to receipt?.name?.lowercase(),
+    "reacted" to reacted,
     "refused" to unsent?.refusal?.code,
 )
 
@@ -100,7 +104,7 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
     }.filterNotNull().first()
 
     private fun windowOf(to: String, x: JsonObject) = windows.getOrPut(chat.idOf(to) to x.number("thread")) {
-        chat.window(to, 20, x.number("thread"), x.number("at")).apply {
+        chat.window(to, x.number("size")?.toInt() ?: 20, x.number("thread"), x.number("at")).apply {
             scope.launch(Dispatchers.Unconfined) { states.collect { write(named("window", it.asJson())) } }
         }
     }
@@ -111,7 +115,13 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
     suspend fun carryOut(name: String, x: JsonObject, onQueued: () -> Unit): JsonElement {
         val to = x["to"]?.jsonPrimitive?.content.orEmpty()
         val key = "$name ${chat.idOf(to)}"
-        val content = SendMessageBody(text = x["text"]?.jsonPrimitive?.content, thread = x.number("thread"))
+        val content = parleyJson.decodeFromJsonElement<SendMessageBody>(
+            JsonObject(
+                x.filterKeys {
+                    it in contentFields
+                },
+            ),
+        )
         val seq = x.number("seq") ?: 0
         suspend fun stored(outcome: Deferred<Sent>) =
             parleyJson.encodeToJsonElement(outcome.also { onQueued() }.await())
@@ -119,7 +129,15 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
             "send" -> return stored(chat.enqueue(to, content))
             "send_file" -> return stored(chat.enqueueFile(to, OutgoingFile(File(x.text("path"))), content = content))
             "edit" -> return stored(chat.enqueueEdit(to, seq, content))
-            "react" -> return stored(chat.enqueueReaction(to, seq, x.text("reaction")))
+            "react" -> return stored(chat.enqueueReaction(to, seq, x.text("reaction"), "${x["on"]}" != "false"))
+            "recall" -> return stored(chat.enqueueRecall(to, seq))
+            "vote" -> {
+                val options = parleyJson.decodeFromJsonElement<List<Long>>(x.getValue("options"))
+                chat.enqueueVote(to, seq, options).also { onQueued() }.await()
+            }
+            "retry" -> refusedIn(to).forEach { chat.retry(it.key) }
+            "outbox" -> return named("waiting", chat.unsent.value.count { it.refusal == null })
+            "close_window" -> windows.remove(chat.idOf(to) to x.number("thread"))?.close()
             "read" -> chat.markRead(to, seq).also { onQueued() }.await()
             "window" -> return windowOf(to, x).states.first().asJson()
             "move" -> when (x.text("where")) {
@@ -187,8 +205,9 @@ fun main(): Unit = runBlocking {
         val x = line.getValue(name).jsonObject
         when (name) {
             "open" -> answer(id) {
-                val chat = Chat.connect(x.text("url"), x.text("user"), FileStore(File(x.text("store")))) {
-                    Jwt(x.text("jwt"))
+                val options = ChatOptions().apply { maxBacklog = x.number("max_backlog")?.toInt() ?: 0 }
+                val chat = Chat.connect(x.text("url"), x.text("user"), FileStore(File(x.text("store"))), options) {
+                    if ("tokens" in x) Token(URI("${x.text("tokens")}/$it").toURL().readText()) else Jwt(x.text("jwt"))
                 }
                 job = Job()
                 adapter = Adapter(chat, this + job)

@@ -8,8 +8,6 @@ import parley.chat.testing.DevNode
 import java.io.IOException
 import java.util.UUID
 
-private val noNetwork = defaultClient.newBuilder().addInterceptor { throw IOException("no network") }.build()
-
 /** One node for the tests that need only users of their own. It ends with the process. */
 object Node {
     private val node = DevNode.Builder().options("--sealed", "--search").start()
@@ -19,6 +17,9 @@ object Node {
 
     @JvmField
     val backend = node.backend
+
+    @JvmField
+    val noNetwork = defaultClient.newBuilder().addInterceptor { throw IOException("no network") }.build()
 
     class User(@JvmField val name: String, @JvmField val token: Token) {
         val to get() = "@$name"

@@ -7,6 +7,7 @@ import kotlinx.coroutines.future.await
 import org.junit.jupiter.api.Assertions.assertArrayEquals
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertFalse
+import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
@@ -41,7 +42,7 @@ class PhoneTest {
         Node.backend.actingFor(bob.name).sendMessage(room, SendMessageBody(text = text)).seq
 
     @Test
-    fun `a store of the last release opens with its token and its outbox`() = scene {
+    fun `a store of release 0-3-0 opens with its token and its outbox`() = scene {
         File("src/test/resources/store-0.3.0/journal").copyTo(journal)
         val token = Regex("""token\W+([\w-]+)""").find(journal.readText())?.groupValues?.get(1)
         val keys = Channel<String>(Channel.UNLIMITED)
@@ -57,6 +58,36 @@ class PhoneTest {
         Node.backend.register(RegisterBody("ada", "correct horse"))
         Chat.connect(Node.url, "ada", FileStore(folder)) { Password("correct horse") }.use { chat ->
             assertEquals("unsent", (chat.view("@ada").first { it.isNotEmpty() }.single() as ContentMessage).text)
+        }
+    }
+
+    @Test
+    fun `a store of release 0-4-0 opens with its token, its cache and its outbox`() = scene {
+        File("src/test/resources/store-0.4.0/journal").copyTo(journal)
+        val offline = ChatOptions(client = Node.noNetwork)
+        Chat.connect(Node.url, "old", FileStore(folder), offline) { error("asked") }.use { chat ->
+            assertTrue("no network" in "${chat.state.first { it.error != null }.error}")
+            assertEquals(setOf("yes"), chat.window("@old").shows("cached", "unsent").rows.first().reacted)
+            assertEquals("cached", (chat.conversations.first().single().last as ContentMessage).text)
+        }
+        Node.backend.register(RegisterBody("old", "correct horse"))
+        Chat.connect(Node.url, "old", FileStore(folder)) { Password("correct horse") }.use { chat ->
+            chat.window("@old").states.first { it.texts == listOf("unsent") && it.rows.single().message.seq == 1L }
+        }
+    }
+
+    @Test
+    fun `the list shows a waiting edit and a waiting recall`() = scene {
+        suspend fun Chat.lists(text: String?) =
+            list.first { it.isNotEmpty() && (it.single().conversation.last as ContentMessage?)?.text == text }
+        val room = room()
+        val seq = ada.connect().use { it.send(room, "needle").seq }
+        ada.connect(FileStore(folder)).use { it.lists("needle") }
+        ada.offline(FileStore(folder)).use { chat ->
+            chat.enqueueEdit(room, seq, SendMessageBody(text = "edited"))
+            chat.lists("edited")
+            chat.enqueueRecall(room, seq)
+            chat.lists(null)
         }
     }
 
