@@ -273,7 +273,7 @@ class Session {
       _skipsBackoff = elsewhere.isNotEmpty && online != null;
     }
     if (refusalOf(frame) case final refusal? when frame.closing != null || online == null) {
-      _isStillLoggedIn = frame.error?.stillLoggedIn == true;
+      _isStillLoggedIn = (frame.error?.stillLoggedIn ?? frame.closing?.stillLoggedIn) == true;
       throw refusal;
     }
     if (frame.session case final session? when online == null) _accept(session);

@@ -3,13 +3,15 @@
 final class Cache: Live {
     let rows: Rows
     let people: People
-    private(set) lazy var list = ConversationList(session, self, outbox)
+    private(set) lazy var list = ConversationList(session, self)
 
     private let session: Session
     private let outbox: Outbox
     private let maxSize: Int
     private var all: [String: CachedConversation] = [:]
     private var unsaved: [String: CachedConversation] = [:]
+    private var loginTime = 0
+    private var backlogEndsAt = 0  // Until then the node is taken to be pushing what the device has missed.
 
     init(_ session: Session, _ rows: Rows, _ outbox: Outbox, maxSize: Int) {
         (self.session, self.rows, self.outbox, self.maxSize) = (session, rows, outbox, maxSize)
@@ -18,23 +20,33 @@ final class Cache: Live {
         rows.beforeCommit = { [weak self] in self?.save() }
         session.onLoggedOut = { [weak self] in self?.drop() }
         outbox.onUnchanged = { [weak self] in self?.all[$0.conversation]?.receiveUnchanged($0) }
+        outbox.onVoted = { [weak self] id, seq, tally in self?.all[id]?.receive(tally, of: seq) }
     }
 
     /// Pruning makes room for a while.
     private var isCrowded: Bool { rows.cachedSize > maxSize / 5 * 4 }
     private var tellsChanges: Bool { session.offers("changes") }
-    /// Each window refreshes its own conversation.
-    private var waiting: [CachedConversation] { all.values.filter { $0.reader.isStale && $0.pagers.isEmpty } }
+    /// Each window refreshes its own conversation. History would only repeat a backlog that is being pushed.
+    private var waiting: [CachedConversation] {
+        let hasBacklog = steadyTime() < backlogEndsAt
+        return all.values.filter { $0.reader.isStale && $0.pagers.isEmpty && !(hasBacklog && $0.reader.isBehind) }
+    }
 
     var isStale: Bool { list.isCurrent && !waiting.isEmpty }
 
     func of(_ id: String) -> CachedConversation { all[id] ?? add(id, Extent()) }
 
-    /// Returns the last own message of each conversation that is on its way into the cache.
-    func lastPending() -> [String: Entry] {
+    /// Returns the last seq of a conversation that the list or a window may have shown.
+    func head(of id: String) -> Int { max(list[id]?.head ?? 0, all[id]?.extent.head ?? 0) }
+
+    /// Returns the own entries that are on their way into the cache, by conversation.
+    func pending() -> [String: [Entry]] {
         let entries = (all.values.flatMap { $0.extent.answered } + outbox.entries)
-            .filter { $0.unsent.request == "send" && !$0.isRefused && !$0.isFolded }
-        return Dictionary(entries.map { ($0.conversation, $0) }) { $1 }
+        return Dictionary(grouping: entries.filter { !$0.isRefused && !$0.isFolded }) { $0.conversation }
+    }
+
+    func read(_ row: Conversation, upTo seq: Int) -> Conversation {
+        seq <= row.read ? row : row.readUpTo(seq, of(row.conversation).tail, session.me.user)
     }
 
     func refresh() async throws {
@@ -54,10 +66,19 @@ final class Cache: Live {
 
     func receive(_ frame: ServerFrame) {
         if session.isReset(frame) { drop() }
-        if frame.session != nil {  // Without a cursor nothing tells what was hidden or erased meanwhile.
-            for x in all.values where tellsChanges ? !list.hasCursor : !x.pagers.isEmpty { x.invalidate() }
+        if let accepted = frame.session {
+            loginTime = accepted.time
+            for x in all.values where missesChanges(x) { x.invalidate() }
         }
-        if let x = frame.message { of(x.conversation).receive(x) }
+        if let x = frame.message {
+            if x.time < loginTime { backlogEndsAt = steadyTime() + Limits.gapTimeout }
+            of(x.conversation).receive(x)
+        }
+        if let x = frame.conversation, let next = x.next, next > 0 { of(x.conversation).receiveAnnouncement(x, next) }
+        if let page = frame.conversations, frame.id == nil {
+            // Only the changes name a root whose reply has expired.
+            if page.conversations.contains(where: { all[$0.conversation]?.hasReplies == true }) { list.doubt() }
+        }
         if let x = frame.live { all[x.conversation]?.receiveLive(x) }
         if let x = frame.hidden { all[x.conversation]?.hide(x.seqs) }
         if let x = frame.sent { of(x.conversation).reach(x.seq) }
@@ -75,16 +96,10 @@ final class Cache: Live {
     /// Takes a row of the node, which replaces `known` in the list.
     func note(_ row: Conversation, _ known: Conversation?) {
         let x = of(row.conversation)
-        let hasMoved = x.extent.isLeft != (row.lastSeq > 0) || (known ?? row).firstSeq != row.firstSeq
-        x.extent.isLeft = row.lastSeq > 0
-        x.extent.active = row.active
         if row.revised == true {  // An account may have been erased.
             people.doubt(x.id, x.tail.records, [known?.partner].compactMap { $0 })
         }
-        if row.revised == true || hasMoved { x.invalidate() }
-        if row.trimmed == true { x.trim(row.firstSeq) }
-        if let next = row.next, next > 0 { x.reach(next - 1) } else { x.reach(row.head) }
-        if x.extent.head > 0 { list.takeLast(x.id, x.tail) }
+        x.receive(row, hasNewStay: row.firstSeq > max((known ?? row).firstSeq, row.keptFrom ?? 0))
     }
 
     func remove(_ id: String) {
@@ -123,12 +138,16 @@ final class Cache: Live {
         }
     }
 
+    /// Tells whether the list's changes may omit what was hidden or erased while the device was offline.
+    private func missesChanges(_ x: CachedConversation) -> Bool {
+        tellsChanges && !x.extent.isLeft ? !list.hasCursor : !x.pagers.isEmpty
+    }
+
     @discardableResult
     private func add(_ id: String, _ extent: Extent) -> CachedConversation {
         let x = CachedConversation(id, extent, session, rows, outbox) { [weak self] x in
             guard let self, all[id] === x else { return }  // A request may outlast the removal.
             unsaved[id] = x
-            list.takeLast(id, x.tail)
             self.session.changed.fire()
         }
         all[id] = x

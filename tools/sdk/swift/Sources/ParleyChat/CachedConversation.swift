@@ -26,11 +26,12 @@ final class CachedConversation {
 
     var tail: Timeline { stored.tail }
     var pins: Timeline { stored.pins }
+    var hasReplies: Bool { timelines.contains { $0.records.contains { $0.replyCount > 0 } } }
 
     func watch(_ pager: Pager, hasPins: Bool) {
         pagers.append(pager)
         reader.isUnchecked = true
-        if hasPins && !extent.keepsPins { (extent.keepsPins, extent.needsPins) = (true, true) }
+        if hasPins && (!extent.keepsPins || extent.isLeft) { (extent.keepsPins, extent.needsPins) = (true, true) }
         changed()
     }
 
@@ -50,6 +51,32 @@ final class CachedConversation {
         if record.seq > extent.head + 1 && record.revision?.change == .recall { fold(record) }
         extent.wanted = max(extent.wanted, record.seq)
         extent.active = record.time
+        advance()
+    }
+
+    func receive(_ row: Conversation, hasNewStay: Bool) {
+        let hasMoved = hasNewStay || extent.isLeft != (row.lastSeq > 0)
+        (extent.isLeft, extent.active) = (row.lastSeq > 0, row.active)
+        if hasMoved { extent.needsPage = true }
+        catchUp(row.head, isSkipped: session.skips(row.head - extent.head))
+        if let first = row.keptFrom, first > 1 { trim(first) }
+        if extent.isLeft && pagers.isEmpty { return evict() }
+        if hasMoved || row.revised == true && row.revisedSeqs == nil { return invalidate() }
+        guard let seqs = row.revisedSeqs else { return }
+        for seq in seqs { reader.outdate(seq) }
+        reader.doubtPins()
+        changed()
+    }
+
+    func receiveAnnouncement(_ row: Conversation, _ next: Int) {
+        if row.trimmed == true { trim(row.firstSeq) }
+        catchUp(next - 1, isSkipped: row.skipped == true)
+    }
+
+    private func catchUp(_ seq: Int, isSkipped: Bool) {
+        reach(seq)
+        guard isSkipped, extent.head > 0, seq > extent.head else { return }
+        skip(to: seq)
         advance()
     }
 
@@ -78,7 +105,13 @@ final class CachedConversation {
 
     /// The refusal of a repeated reaction tells of one that this device has not seen.
     func receiveUnchanged(_ entry: Entry) {
-        own.noteReaction(entry.draft(session.me.user, session.ownId), at: tail.head)
+        guard let draft = entry.draft(session.me.user, session.ownId).revision else { return }
+        everywhere { $0.change(draft.target) { $0.withOwnReaction(draft) } }
+        changed()
+    }
+
+    func receive(_ tally: Tally, of seq: Int) {
+        everywhere { $0.change(seq) { $0.tallied(tally, isOwn: true) } }
         changed()
     }
 
@@ -93,6 +126,7 @@ final class CachedConversation {
     func hide(_ seqs: [Int]) {
         for seq in seqs {
             early[seq] = nil
+            if seq > tail.head { reader.outdate(seq) }  // Its push may still come.
             extent.answered.removeAll { $0.sent?.seq == seq }
             everywhere { $0.change(seq) { $0.erased(.hidden) } }
         }
@@ -105,12 +139,12 @@ final class CachedConversation {
         changed()
     }
 
-    /// Drops messages and pins, and reads them again. Windows show theirs until then.
+    /// Reads all messages and pins again. They stay until their replacements have come.
     func invalidate() {
-        early = [:]
-        empty()
-        extent.needsPage = !pagers.isEmpty || !extent.isLeft
-        extent.needsPins = extent.keepsPins && extent.needsPage
+        reader.voidAnswers()
+        reader.doubtPins()
+        let end = max(tail.head, extent.wanted)
+        if tail.from <= end { extent.doubted = end }
         for pager in pagers { pager.doubt() }
         changed()
     }
@@ -119,6 +153,7 @@ final class CachedConversation {
     func evict() {
         tail.head = max(tail.head, extent.wanted)
         empty()
+        pins.remove { _ in true }
         (extent.answered, early) = ([], [:])
         (extent.needsPage, extent.keepsPins, extent.needsPins) = (false, false, false)
         changed()
@@ -127,8 +162,10 @@ final class CachedConversation {
     /// Forgets all seqs, also in windows.
     func reset() {
         (tail.head, extent.wanted) = (0, 0)
-        (extent.answered, extent.reacted, live) = ([], [:], [])
-        invalidate()
+        let keepsPins = extent.keepsPins
+        evict()
+        (extent.needsPage, extent.keepsPins, live) = (true, keepsPins, [])
+        reader.doubtPins()
         for pager in pagers { pager.restart() }
     }
 
@@ -188,9 +225,9 @@ final class CachedConversation {
 
     private func empty() {
         reader.voidAnswers()
-        for timeline in [tail, pins] { timeline.remove { _ in true } }
+        tail.remove { _ in true }
         tail.from = tail.head + 1
-        extent.outdated = []
+        (extent.outdated, extent.doubted) = ([], nil)
     }
 
     /// Erases what has had its time, and lets the next commit call `save`.

@@ -4,8 +4,9 @@ import Foundation
 extension Chat {
     /// The user's list: pinned conversations first, and then the most recent. It begins with the cache.
     public var conversations: AsyncStream<[ListRow]> {
-        tasks.show(session) { [self] in
-            cache.list.isKnown || session.isUnreachable ? cache.list.items(marks.waiting, cache.lastPending()) : nil
+        let list = ShownList(session, cache)
+        return tasks.show(session) { [self] in
+            cache.list.isKnown || session.isUnreachable ? list.items(marks.waiting) : nil
         }
     }
 

@@ -27,7 +27,7 @@ extension Chat {
     public func enqueue(_ content: SendMessageBody, files: [OutgoingFile] = [], to conversation: String) async throws
         -> Outcome<Sent>
     {
-        try await outbox.add(checkedId(conversation), "send", content.json.with(["to": conversation]), files)
+        try await add(conversation, "send", content.json.with(["to": conversation]), files)
     }
 
     @discardableResult
@@ -62,6 +62,18 @@ extension Chat {
         -> Outcome<Sent>
     {
         try await revise(seq, conversation, on ? .react : .unreact, ["reaction": reaction])
+    }
+
+    /// Replaces the user's vote in a poll. Options count from 0, and an empty list takes the vote back.
+    @discardableResult
+    public func vote(_ options: [Int], on seq: Int, in conversation: String) async throws -> Tally {
+        try await enqueueVote(options, on: seq, in: conversation).value
+    }
+
+    @discardableResult
+    public func enqueueVote(_ options: [Int], on seq: Int, in conversation: String) async throws -> Outcome<Tally> {
+        try require("seq", seq, atLeast: 1)
+        return try await add(conversation, "vote", ["conversation": conversation, "seq": seq, "options": options])
     }
 
     /// Returns when the store has the mark, also while offline.
@@ -103,6 +115,15 @@ extension Chat {
         return isCancelled
     }
 
+    /// Sends a refused entry again, after all others. Returns false if it is not refused, or as `restored`.
+    @discardableResult
+    public func retry(_ key: Int) async throws -> Bool {
+        try requireOpen()
+        let isWaiting = outbox.retry(key)
+        try await rows.commitEvenIfCancelled()
+        return isWaiting
+    }
+
     /// Removes an entry of the outbox that the node has refused.
     public func discard(_ key: Int) { outbox.discard(key) }
 
@@ -115,7 +136,14 @@ extension Chat {
     private func revise(_ seq: Int, _ to: String, _ change: RevisionKind, _ fields: JSON) async throws -> Outcome<Sent>
     {
         try require("seq", seq, atLeast: 1)
-        return try await outbox.add(
-            checkedId(to), "revise", fields.with(["conversation": to, "target": seq, "change": change]), [])
+        return try await add(to, "revise", fields.with(["conversation": to, "target": seq, "change": change]))
+    }
+
+    private func add<Answer: JSONRecord>(_ to: String, _ request: String, _ fields: JSON, _ files: [OutgoingFile] = [])
+        async throws -> Outcome<Answer>
+    {
+        let id = try checkedId(to)
+        let unseenFrom = max(inbox.head(of: id), cache.head(of: id)) + 1
+        return try await outbox.add(id, request, fields, files, unseenFrom: unseenFrom)
     }
 }

@@ -36,6 +36,7 @@ public final class Chat: Listener {
             throw ParleyError.malformed("the node's URL must begin with https:// or http://, unlike \(url)")
         }
         try require("cacheSize", options.cacheSize, atLeast: 0)
+        try require("maxBacklog", options.maxBacklog, atLeast: 0)
         let tasks = Tasks()
         let rows: Rows
         do {

@@ -10,6 +10,10 @@ public struct ChatOptions: Sendable {
     public var kind: DeviceKind?
     /// The greatest size of all cached messages, in bytes of JSON. Open windows may exceed it.
     public var cacheSize = Limits.defaultCacheSize
+    /// The device skips what it has missed of a conversation if that is more records than this. With 0 it skips nothing.
+    ///
+    /// Windows read skipped messages from history, but `forEachRecord` and `forEachMessage` never get them.
+    public var maxBacklog = 0
     /// Carries files and the WebSocket. An app's own one may pin certificates, and should have no `urlCache`.
     public var urlSession = sessionWithoutCache
     /// Opens a WebSocket in the place of `urlSession`.

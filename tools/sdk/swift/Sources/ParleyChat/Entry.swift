@@ -1,11 +1,11 @@
-/// A message or a revision that the node has not stored.
+/// A message, a revision or a vote that the node has not stored.
 public struct Unsent: Codable, Hashable, Sendable {
     public let key: Int
     public let conversation: String
-    /// The name of the request: `send` or `revise`.
+    /// The name of the request: `send`, `revise` or `vote`.
     public let request: String
     public internal(set) var fields: JSON
-    /// The node has refused it while no call was waiting. It stays until `Chat.discard`.
+    /// The node has refused it while no call was waiting. It stays until `Chat.retry` or `Chat.discard`.
     public internal(set) var refusal: Refusal?
 
     public var text: String? { fields.field("text") }
@@ -14,14 +14,14 @@ public struct Unsent: Codable, Hashable, Sendable {
 /// The result of an entry of the outbox.
 @ChatActor
 public struct Outcome<Value: Sendable> {
-    let promise: Promise<Value>
+    let wait: @ChatActor () async throws -> Value
     var onRefusalSeen: @ChatActor () -> Void = {}
 
     /// Waits until the node has stored the entry. A refused entry leaves the outbox when this throws its refusal.
     public var value: Value {
         get async throws {
             do {
-                return try await promise.value()
+                return try await wait()
             } catch let error as ParleyError {
                 onRefusalSeen()
                 throw error
@@ -42,10 +42,16 @@ final class Entry: Codable {
     /// The cache has its record, so windows no longer show the entry.
     var isFolded = false
     var sent: Sent?
+    /// The entry's place in the outbox after a retry.
+    var retried: Int?
+    /// The first seq that the device lacked when the entry was written.
+    var unseenFrom: Int?
 
-    private enum CodingKeys: CodingKey { case unsent, device, counter, tried, written, copies, isFolded, sent }
+    private enum CodingKeys: CodingKey {
+        case unsent, device, counter, tried, written, copies, isFolded, sent, retried, unseenFrom
+    }
 
-    var outcome: Promise<Sent>?
+    var outcome: Promise<JSON>?
     /// Copies or uploads the files.
     var work: Task<Void, Never>?
     var isCopying = false
@@ -60,6 +66,11 @@ final class Entry: Codable {
 
     var key: Int { unsent.key }
     var conversation: String { unsent.conversation }
+    var order: Int { retried ?? key }
+    var vote: VoteRequest? { unsent.request == "vote" ? VoteRequest(json: unsent.fields) : nil }
+    var namesSeq: Bool {
+        unsent.request != "send" || ["reply_to", "thread"].contains { Int(json: unsent.fields[$0]) != 0 }
+    }
     var clientId: ClientId { ClientId(json: ["device": device, "counter": String(counter)]) }
     var isPlain: Bool { hasPlainContent(unsent.request, unsent.fields) }
     var isRefused: Bool { unsent.refusal != nil }
@@ -72,8 +83,9 @@ final class Entry: Codable {
 
     /// Returns the record that the node will probably make of the entry.
     func draft(_ user: String, _ userId: String) -> Message {
+        let type = ["send": "message", "revise": "revision"][unsent.request] ?? "vote"
         var record = unsent.fields.with([
-            "type": unsent.request == "send" ? "message" : "revision", "conversation": conversation, "seq": sent?.seq,
+            "type": type, "conversation": conversation, "seq": sent?.seq,
             "time": sent?.time ?? written, "expires": sent?.expires, "sender": user, "sender_id": userId,
             "client_id": sent == nil ? nil : clientId,
         ])

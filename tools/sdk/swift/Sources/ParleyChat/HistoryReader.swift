@@ -1,6 +1,6 @@
 extension HistoryPage {
     /// The page is complete up to here. `head` may name a message that came after the request, unlike `wanted`.
-    fileprivate func end(_ wanted: Int) -> Int { messages.last?.seq ?? min(head, wanted) }
+    fileprivate func end(_ wanted: Int) -> Int { max(messages.last?.seq ?? 0, min(head, wanted)) }
 }
 
 /// Reads from the node what a cached conversation lacks. A caller holds that conversation during the call.
@@ -27,7 +27,11 @@ final class HistoryReader {
     }
 
     var isBehind: Bool { mustAsk || extent.head < extent.wanted }
-    var isStale: Bool { isDue || extent.needsPins || !extent.outdated.isEmpty }
+    var isStale: Bool { isDue || extent.needsPins || mustRenew }
+    /// It waits for the missing pushes, because they have each message as it was written.
+    private var mustRenew: Bool { !isBehind && (extent.doubted != nil || !extent.outdated.isEmpty) }
+    /// No message needs the records that follow the head.
+    private var hasNoUse: Bool { tail.records.isEmpty && (conversation.pagers.isEmpty || tail.head == 0) }
     private var mustAsk: Bool { extent.needsPage || isUnchecked }
     private var isDue: Bool { mustAsk || isBehind && gapClosesAt <= steadyTime() }
     private var extent: Extent { conversation.extent }
@@ -46,7 +50,7 @@ final class HistoryReader {
     }
 
     func outdate(_ seq: Int?) {
-        guard let seq, !readers.isEmpty || conversation.timelines.contains(where: { $0[seq] != nil }) else { return }
+        guard let seq, seq > tail.head || !readers.isEmpty || known(seq) != nil else { return }
         outdatings += 1
         extent.outdated.insert(seq)
     }
@@ -58,7 +62,6 @@ final class HistoryReader {
             isRefreshing = false
             session.changed.fire()
         }
-        let hasNoUse = tail.records.isEmpty && (conversation.pagers.isEmpty || tail.head == 0)
         if isDue && (hasNoUse || extent.wanted - tail.head > Limits.maxCachedMessages) {
             try await readEnd()
         } else if extent.needsPage && tail.head >= extent.wanted {
@@ -67,7 +70,9 @@ final class HistoryReader {
             try await readOn()
         } else if extent.needsPins {
             try await readPins()
-        } else if let seq = extent.outdated.first {
+        } else if mustRenew, let end = extent.doubted {
+            try await readDoubted(min(end, tail.head))
+        } else if mustRenew, let seq = extent.outdated.first {
             try await readAgain(seq)
         }
         conversation.advance()
@@ -85,29 +90,35 @@ final class HistoryReader {
         return found
     }
 
+    private func known(_ seq: Int) -> Message? { conversation.timelines.compactMap { $0[seq] }.first }
+
     private func readEnd() async throws {
-        let wanted = extent.wanted
+        let wanted = max(extent.wanted, tail.head)
         let found = Timeline(from: 1, head: 0)
         guard let page = try await ask(["back": true, "limit": Limits.cachedPage], found) else { return }
         if page.more, let first = page.messages.first { found.from = first.seqBefore + 1 }
         found.head = page.end(wanted)
         extent.needsPage = false
-        if tail.head > 0 && found.from <= tail.head + 1 {
-            conversation.appendAll(page.messages, upTo: page.end(wanted))
-        } else if found.head > tail.head {
+        if found.head > tail.head && (hasNoUse || found.from > tail.head + 1) {
             conversation.own.recognise(page.messages)
             conversation.skip(to: found.head)
+        } else if found.head > tail.head {
+            conversation.appendAll(page.messages, upTo: found.head)
+            conversation.invalidate()  // The page lacks the revisions of earlier messages.
         }
         conversation.extend(found)
         noteEnd(wanted)
     }
 
+    /// Reads the records that were not pushed, with revisions and thread-only replies.
     private func readOn() async throws {
         let wanted = extent.wanted
         let found = Timeline(from: 1, head: 0)
-        guard let page = try await ask(["from": tail.head + 1, "limit": Limits.page], found) else { return }
-        conversation.appendAll(page.messages, upTo: page.end(wanted))
-        if page.more && !page.messages.isEmpty { isUnchecked = true } else { noteEnd(wanted) }
+        let fields: JSON = ["from": tail.head + 1, "limit": Limits.page]
+        guard let page = try await ask(fields, found, folded: false) else { return }
+        let edge = page.more ? page.messages.last?.seq : nil
+        conversation.appendAll(page.messages, upTo: edge ?? page.end(wanted))
+        if edge != nil { isUnchecked = true } else { noteEnd(wanted) }
     }
 
     /// History may lag behind a push for a moment, and never reaches a seq that the user may not read.
@@ -131,22 +142,35 @@ final class HistoryReader {
         extent.needsPins = pinEvents != before
     }
 
+    private func readDoubted(_ end: Int) async throws {
+        guard tail.from <= end else {
+            extent.doubted = nil
+            return
+        }
+        guard let found = try await read(from: tail.from, to: end, back: true, limit: Limits.page) else { return }
+        for x in conversation.pagers.map({ $0.timeline }) + [tail] where x.thread == nil { x.renew(found) }
+        extent.doubted = found.from > tail.from ? found.from - 1 : nil
+    }
+
     private func readAgain(_ seq: Int) async throws {
-        let before = outdatings
-        guard let found = try await read(from: seq, to: seq, back: false, limit: 1) else { return }
+        let (before, found) = (outdatings, Timeline(from: seq, head: seq))
+        guard try await ask(["from": seq, "to": seq], found, folded: known(seq)?.apart != true) != nil else { return }
         for timeline in conversation.timelines { timeline.change(seq) { found[seq] ?? $0 } }
         if outdatings == before { extent.outdated.remove(seq) }
     }
 
     /// Puts a page into `found`, with the changes that have overtaken it. A refusal is an empty page.
-    private func ask(_ fields: JSON, _ found: Timeline) async throws -> HistoryPage? {
+    private func ask(_ fields: JSON, _ found: Timeline, folded: Bool = true) async throws -> HistoryPage? {
         let (before, reader) = (epoch, ObjectIdentifier(found))
         readers[reader] = []
         defer { readers[reader] = nil }
         let shared = session.offers("apps") ? true : nil
-        let page = try await session.history(conversation.id, fields.with(["shared": shared])) ?? HistoryPage(json: [:])
+        let isFolded = folded && session.isExact
+        let asked = fields.with(["shared": shared, "folded": isFolded ? true : nil])
+        let page = try await session.history(conversation.id, asked) ?? HistoryPage(json: [:])
         guard epoch == before else { return nil }
-        page.messages.forEach(found.put)
+        // Only folded history has the user's reactions.
+        for x in page.messages { found.put(isFolded ? x : x.withOwnReactions(known(x.seq)?.reacted ?? [])) }
         for change in readers[reader] ?? [] { change(found) }
         if page.first > 0 { conversation.trim(page.first) }
         conversation.own.recognise(page.messages.filter { $0.seq <= tail.head })

@@ -48,8 +48,10 @@ final class Inbox: Listener {
     func resume() -> [JSON] {
         cursors.filter { $0.value.handled > 0 }
             .sorted { ($0.value.touchedAt, $0.value.latest) < ($1.value.touchedAt, $1.value.latest) }
-            .suffix(Limits.maxCursors).map { ["conversation": $0.key, "seq": $0.value.head] }
+            .suffix(Limits.maxResumed).map { ["conversation": $0.key, "seq": $0.value.head] }
     }
+
+    func head(of id: String) -> Int { cursors[id]?.head ?? 0 }
 
     /// Returns the next message, and the same one until it is handled.
     func peek() async throws -> Message {
@@ -118,7 +120,7 @@ final class Inbox: Listener {
         }
         if let row = frame.conversation, let next = row.next, next > 0 {
             offer(row.conversation, next)
-            reach(row.conversation, next - 1)
+            reach(row.conversation, next - 1, isSkipped: row.skipped == true)
         }
         if let change = frame.change, change.seq > 0 { reach(change.room, change.seq) }
         if frame.welcome != nil { (pushed, unacknowledged) = ([:], []) }
@@ -182,8 +184,12 @@ final class Inbox: Listener {
     }
 
     /// The conversation goes up to `head`, and what is missing up to there is not pushed.
-    private func reach(_ id: String, _ head: Int) {
+    private func reach(_ id: String, _ head: Int, isSkipped: Bool = false) {
         let x = touch(id)
+        if isSkipped || x.head > 0 && session.skips(head - x.head) {
+            for seq in x.buffer.keys where seq <= head { pass(x, seq) }
+            x.handled = max(x.handled, head)
+        }
         x.head = max(x.head, head)
         if head > x.handled { x.readAt = 0 }
         save(id, x)
@@ -235,8 +241,9 @@ final class Inbox: Listener {
         var end = x.gapEnd(isBeforeStart && x.start > 0 ? min(x.head, x.start - 1) : x.head)
         let size = buffered < Limits.maxBuffered ? Limits.page : Limits.smallPage
         let since = isBeforeStart ? max(session.me.since, x.latest + 1) : nil
+        let from = isBeforeStart && session.skips(end) ? end - session.maxBacklog + 1 : x.handled + 1
         do {
-            let page = try await session.history(id, ["from": x.handled + 1, "to": end, "since": since, "limit": size])
+            let page = try await session.history(id, ["from": from, "to": end, "since": since, "limit": size])
             if let page, cursors[id] === x {
                 for message in page.messages { keep(x, message.seq, message) }
                 end = page.more ? page.messages.last?.seq ?? x.handled : min(end, page.head)

@@ -48,8 +48,12 @@ extension Tasks {
         }
         let task = spawn {
             while isOpen() {
+                let begun = steadyTime()
                 publish()
-                try await session.changed.wait()
+                // A costly value is followed by a pause, so that the next one covers several changes.
+                let (cost, seen) = (steadyTime() - begun, session.changed.count)
+                if cost > 1 { try await delay(min(4 * cost, Limits.refreshPause)) }
+                try await session.changed.wait { session.changed.count > seen }
             }
         } finally: {
             if session.isLoggedOut { publish() }  // Screens become empty.

@@ -9,6 +9,10 @@ struct Marks: Codable {
     }
 }
 
+extension Rows {
+    func marks(of id: String) -> Marks { get(Key.cachedMembers + id) ?? Marks() }
+}
+
 /// Follows the receipts and the typing of a conversation's other members.
 @ChatActor
 final class Members: Live {
@@ -22,7 +26,7 @@ final class Members: Live {
     init(_ session: Session, _ rows: Rows, _ id: String) { (self.session, self.rows, self.id) = (session, rows, id) }
 
     private(set) var marks: Marks {
-        get { rows.get(Key.cachedMembers + id) ?? Marks() }
+        get { rows.marks(of: id) }
         set { rows.put(Key.cachedMembers + id, newValue) }
     }
 

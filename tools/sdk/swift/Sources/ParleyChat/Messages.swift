@@ -34,6 +34,7 @@ extension Message {
     var threadRoot: Int? { content?.thread }
     var replyCount: Int { field("replies") }
     var mayBeApart: Bool { threadRoot != nil && content?.alsoInRoom != true && content?.mentionAll != true }
+    var reacted: Set<String> { Set(content?.ownReactions?.filter { content?.reactions?[$0] != nil } ?? []) }
     var isNeverShown: Bool { aside != nil || event?.eventKind == .membersChanged }
     /// The users whom a screen names when it shows the record.
     var names: [String] { (event?.members ?? content?.mentionSpans?.map { $0.user } ?? []) + [sender] }
@@ -68,14 +69,44 @@ extension Message {
         }
     }
 
-    /// Returns the poll after a vote or its end. The event's `chosen` is that of its sender.
-    func tallied(_ event: EventMessage, _ user: String) -> Message {
-        guard let content, let next = event.tally, next.seq > content.tally?.seq ?? 0 else { return self }
-        return with(["tally": event.sender == user ? next : next.with(["chosen": content.tally?.chosen])])
+    func withOwnReactions(_ names: Set<String>) -> Message {
+        content == nil ? self : with(["own_reactions": names.isEmpty ? nil : names.sorted()])
+    }
+
+    /// Notes a revision by the user, if it is a reaction.
+    func withOwnReaction(_ x: RevisionMessage) -> Message {
+        guard let name = x.reaction else { return self }
+        return withOwnReactions(x.change == .react ? reacted.union([name]) : reacted.subtracting([name]))
+    }
+
+    /// Returns the poll after a vote or its end. The tally's `chosen` is that of the voter.
+    func tallied(_ next: Tally?, isOwn: Bool) -> Message {
+        guard let content, let next, next.seq > content.tally?.seq ?? 0 else { return self }
+        return with(["tally": isOwn ? next : next.with(["chosen": content.tally?.chosen])])
+    }
+
+    /// Returns the poll as it will be once the node has the user's vote.
+    func voted(_ options: [Int]) -> Message {
+        guard let poll = content?.poll, content?.tally?.ended != true else { return self }
+        let old = content?.tally ?? Tally(json: ["counts": poll.options.map { _ in 0 }])
+        func gain(_ counts: ([Int]) -> Bool) -> Int { (counts(options) ? 1 : 0) - (counts(old.chosen ?? []) ? 1 : 0) }
+        let counts = old.counts.enumerated().map { i, count in count + gain { $0.contains(i) } }
+        let (voters, chosen) = (old.voters + gain { !$0.isEmpty }, options.isEmpty ? nil : Set(options).sorted())
+        return with(["tally": old.with(["counts": counts, "voters": voters, "chosen": chosen])])
     }
 
     /// Returns the root of a thread after a reply, which history may have counted already.
     func withReply(_ reply: Int) -> Message {
         reply > Int(json: json["last_reply"]) ? with(["replies": replyCount + 1, "last_reply": reply]) : self
+    }
+}
+
+extension RevisionMessage {
+    /// Returns the record that the node will make of a waiting revision of `message`.
+    func after(_ message: Message) -> RevisionMessage {
+        let name = reaction ?? ""
+        let others = (message.content?.reactions?[name] ?? 0) - (message.reacted.contains(name) ? 1 : 0)
+        let seq = (message.content?.edited ?? message.seq) + 1
+        return with(["seq": seq, "count": change == .react ? others + 1 : others])
     }
 }

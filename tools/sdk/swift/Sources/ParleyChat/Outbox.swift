@@ -3,6 +3,7 @@
 final class Outbox: Listener {
     var onStored: (Entry, Sent) -> Void = { _, _ in }
     var onUnchanged: (Entry) -> Void = { _ in }
+    var onVoted: (_ conversation: String, _ seq: Int, Tally) -> Void = { _, _, _ in }
     /// The entries, oldest first.
     private(set) var entries: [Entry]
 
@@ -19,8 +20,8 @@ final class Outbox: Listener {
 
     init(_ session: Session, _ rows: Rows, _ tasks: Tasks, _ sealed: SealedConversations, _ uploads: Uploads) {
         (self.session, self.rows, self.tasks, self.sealed, self.uploads) = (session, rows, tasks, sealed, uploads)
-        entries = rows.load(Key.outbox, as: Entry.self).values.sorted { $0.key < $1.key }
-        lastKey = entries.last?.key ?? 0
+        entries = rows.load(Key.outbox, as: Entry.self).values.sorted { $0.order < $1.order }
+        lastKey = entries.last?.order ?? 0
     }
 
     subscript(key: Int) -> Entry? { entries.first { $0.key == key } }
@@ -28,25 +29,24 @@ final class Outbox: Listener {
     func entries(of conversation: String) -> [Entry] { entries.filter { $0.conversation == conversation } }
 
     /// The entry takes its place at once, and is durable when this returns. Cancelling the task changes nothing.
-    func add(_ conversation: String, _ request: String, _ fields: JSON, _ files: [OutgoingFile]) async throws
-        -> Outcome<Sent>
-    {
+    func add<Answer: JSONRecord>(
+        _ conversation: String, _ request: String, _ fields: JSON, _ files: [OutgoingFile], unseenFrom: Int
+    ) async throws -> Outcome<Answer> {
         guard entries.count < Limits.maxOutbox else {
             throw ParleyError(.refused, .outboxFull, "\(Limits.maxOutbox) messages are waiting", isRetryable: true)
         }
-        lastKey = max(lastKey + 1, session.now())  // The cache may have keys of an earlier chat.
-        let unsent = Unsent(key: lastKey, conversation: conversation, request: request, fields: fields)
+        let unsent = Unsent(key: nextKey(), conversation: conversation, request: request, fields: fields)
         let entry = Entry(unsent, written: session.now(), copies: files.map { _ in uploads.newName() })
         if !files.isEmpty { entry.attachments = files.map { $0.details } + entry.attachments }
         _ = try Connection.text(request, entry.unsent.fields)
-        let promise = Promise<Sent>()
-        entry.outcome = promise
+        let promise = Promise<JSON>()
+        (entry.outcome, entry.unseenFrom) = (promise, unseenFrom)
         entries.append(entry)
         if !files.isEmpty { try await copy(entry, files) }
         save(entry)
         pump()
         try await rows.commitEvenIfCancelled()
-        return Outcome(promise: promise) { self.discard(unsent.key) }
+        return Outcome(wait: { Answer(json: try await promise.value()) }, onRefusalSeen: { self.discard(unsent.key) })
     }
 
     /// Returns false if the entry's request has left. The change is durable after the next commit.
@@ -64,6 +64,16 @@ final class Outbox: Listener {
         if self[key]?.isRefused == true { cancel(key) }
     }
 
+    /// Puts a refused entry at the end, where it gets a new counter. Returns false for any other entry.
+    func retry(_ key: Int) -> Bool {
+        guard let entry = self[key], let refusal = entry.unsent.refusal, refusal.code != .restored else { return false }
+        entries = entries.filter { $0 !== entry } + [entry]
+        (entry.unsent.refusal, entry.retried, entry.device, entry.uploadedOn) = (nil, nextKey(), "", nil)
+        save(entry)
+        pump()
+        return true
+    }
+
     func markFolded(_ entry: Entry) {
         entry.isFolded = true
         if entry.sent == nil { save(entry) }
@@ -72,12 +82,6 @@ final class Outbox: Listener {
     /// Call it only while the store has the same entries.
     func deleteUnusedCopies() { uploads.keepOnly(entries.flatMap(\.copies)) }
 
-    /// Tells whether entries wait for the conversation, and none of them can be `apart`.
-    func writesToTimeline(_ conversation: String) -> Bool {
-        let waiting = entries(of: conversation).filter { !$0.isRefused }.map(\.unsent)
-        return !waiting.isEmpty && waiting.allSatisfy { $0.request == "send" && $0.fields["thread"] == .null }
-    }
-
     func abandon(_ error: ParleyError) {
         for entry in entries { entry.outcome?.fail(error) }
     }
@@ -85,10 +89,16 @@ final class Outbox: Listener {
     func forget() { entries = [] }
 
     func receive(_ frame: ServerFrame) {
-        if session.isReset(frame) { refuseRevisions() }
+        if session.isReset(frame) { forgetSeqs() }
         guard frame.session != nil else { return }
         for entry in entries where !entry.isCopying { entry.work?.cancel() }  // Its network may be gone.
         pump()
+    }
+
+    /// The cache may have keys of an earlier chat.
+    private func nextKey() -> Int {
+        lastKey = max(lastKey + 1, session.now())
+        return lastKey
     }
 
     private func pump() {
@@ -106,6 +116,10 @@ final class Outbox: Listener {
             }
             // A later entry must not overtake a file that has to be uploaded again.
             if !entry.copies.isEmpty { blocked.insert(id) }
+            if entry.vote != nil {  // It has no counter, so it goes alone.
+                blocked.insert(id)
+                if counters[id] != nil { continue }
+            }
             if entry.work != nil { continue }
             if !inFlight.contains(entry.key) {
                 if !entry.copies.isEmpty && entry.uploadedOn !== connection && !isBarred(entry) {
@@ -206,11 +220,9 @@ final class Outbox: Listener {
         let id = entry.conversation
         var pause = 0
         do {
-            if let sent = try await deliver(connection, entry, device, previous) {
-                entry.sent = sent
-                onStored(entry, sent)
+            if let answer = try await deliver(connection, entry, device, previous) {
                 remove(entry)
-                entry.outcome?.succeed(sent)
+                entry.outcome?.succeed(answer)
             }
         } catch let error as ParleyError where error.isTransient {
             pause = max(error.retryAfterMs, Limits.shortestWait)
@@ -227,13 +239,29 @@ final class Outbox: Listener {
     }
 
     private func deliver(_ connection: Connection, _ entry: Entry, _ device: String, _ previous: Int) async throws
-        -> Sent?
+        -> JSON?
     {
         if entry.device.isEmpty { throw ParleyError.sealedOnly }
-        if entry.device != device || isBarred(entry) { return try await find(entry, device) }
-        let fields = entry.unsent.fields.with(["counter": entry.counter, "previous": previous])
+        if let vote = entry.vote {  // It replaces the earlier vote, so repeating it is harmless.
+            guard let tally = try await request(connection, entry, entry.unsent.fields).tally else { return nil }
+            onVoted(entry.conversation, vote.seq, tally)
+            return tally.json
+        }
+        let unseenFrom = session.isExact ? entry.unseenFrom : nil
+        let fields = entry.unsent.fields.with([
+            "counter": entry.counter, "previous": previous, "unseen_from": unseenFrom,
+        ])
+        let mayHaveArrived = entry.device != device || isBarred(entry)
+        guard let sent = try await mayHaveArrived ? find(entry, device) : request(connection, entry, fields).sent
+        else { return nil }
+        entry.sent = sent
+        onStored(entry, sent)
+        return sent.json
+    }
+
+    private func request(_ connection: Connection, _ entry: Entry, _ fields: JSON) async throws -> ServerFrame {
         let plainFor = entry.isPlain ? entry.conversation : nil
-        return try await sealed.send(connection, entry.unsent.request, fields, plainFor: plainFor).sent
+        return try await sealed.send(connection, entry.unsent.request, fields, plainFor: plainFor)
     }
 
     /// Looks in history for an entry that left as another device, or before the sealing. If missing, it is new.
@@ -251,12 +279,17 @@ final class Outbox: Listener {
         return nil
     }
 
-    private func refuseRevisions() {
+    /// It also covers refused entries, because a retry would use their seqs.
+    private func forgetSeqs() {
         let error = ParleyError(.refused, .restored, "the node was restored, so the seq may be that of another message")
-        for entry in entries where entry.unsent.request == "revise" && !entry.isRefused { refuse(entry, error) }
+        for entry in entries {
+            entry.unseenFrom = 1
+            if entry.namesSeq { refuse(entry, error) } else { save(entry) }
+        }
     }
 
     private func refuse(_ entry: Entry, _ error: ParleyError) {
+        if entry.unsent.refusal?.code == .restored { return }
         entry.outcome?.fail(error)
         if error.code == .unchanged {
             onUnchanged(entry)

@@ -10,14 +10,13 @@ struct OwnRecords {
 
     /// Returns the own entries that the cache does not reflect yet.
     func pending() -> [Entry] {
-        (extent.answered + outbox.entries(of: id)).filter { !$0.isFolded }.sorted { $0.key < $1.key }
+        (extent.answered + outbox.entries(of: id)).filter { !$0.isFolded }.sorted { $0.order < $1.order }
     }
 
     /// Lets records take the places and keys of their entries.
     mutating func recognise(_ records: [Message]) {
         let own = records.filter { $0.sender == session.me.user }
         if own.isEmpty { return }
-        for record in own { noteReaction(record, at: record.seq) }
         let ids = own.map { $0.clientId }
         for entry in pending() where !entry.device.isEmpty && ids.contains(entry.clientId) {
             outbox.markFolded(entry)
@@ -28,19 +27,8 @@ struct OwnRecords {
         }
     }
 
-    func noteReaction(_ record: Message, at seq: Int) {
-        guard let x = record.revision, let reaction = x.reaction, seq >= abs(extent.reacted[x.target]?[reaction] ?? 0)
-        else { return }
-        extent.reacted[x.target, default: [:]][reaction] = x.change == .react ? seq : -seq
-        guard extent.reacted.count > Limits.maxCachedMessages else { return }
-        if let oldest = extent.reacted.keys.filter({ $0 != x.target }).min() { extent.reacted[oldest] = nil }
-    }
-
     func row(of message: Message) -> WindowRow {
-        let reacted = extent.reacted[message.seq, default: [:]].filter {
-            $1 > 0 && message.content?.reactions?[$0] != nil
-        }
         let id = message.clientId.flatMap { keys[$0] }.map(ownKey) ?? key(of: message)
-        return WindowRow(id: id, message: message, reacted: Set(reacted.keys))
+        return WindowRow(id: id, message: message, reacted: message.reacted)
     }
 }

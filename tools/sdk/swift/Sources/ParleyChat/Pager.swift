@@ -22,9 +22,10 @@ final class Pager: Live {
     private var capacity: Int { max(Limits.maxWindowMessages, 2 * pageSize) }
     private var reader: HistoryReader { conversation.reader }
     private var tail: Timeline { conversation.tail }
+    private var isShort: Bool { timeline.records.count < (thread == nil ? 1 : pageSize) }
 
     var isAtEnd: Bool { timeline.head >= tail.head }
-    var isLoading: Bool { wantsOlder > 0 || wantsNewer > 0 || reader.isBehind && timeline.records.isEmpty }
+    var isLoading: Bool { wantsOlder > 0 || wantsNewer > 0 || (reader.isBehind || doubted > 0) && isShort }
 
     var isStale: Bool {
         fill()
@@ -61,7 +62,10 @@ final class Pager: Live {
     func fill() {
         if let anchor, anchor <= tail.head { jump(anchor) }
         if !reader.isBehind { anchor = nil }  // No message has that seq.
+        let range = (timeline.from, timeline.head)
         take(tail)
+        // Folded history has no thread-only replies, so the cache may lack some.
+        if thread != nil && range != (timeline.from, timeline.head) { doubted = timeline.head }
         timeline.expire(at: session.now())
     }
 
@@ -94,10 +98,10 @@ final class Pager: Live {
     }
 
     private func readAgain() async throws {
-        let before = timeline
+        let (before, end) = (timeline, doubted)
         let page = thread == nil && tail.covers(doubted) ? tail : try await read(from: 1, to: doubted, back: true)
-        guard let page, timeline === before else { return }
-        let first = timeline.records.first?.seq ?? timeline.from
+        guard let page, timeline === before, doubted == end else { return }
+        let first = isShort ? timeline.from : timeline.records[0].seq
         if page.from <= first { timeline.from = page.records(before: first).last.map { $0.seq + 1 } ?? page.from }
         timeline.renew(page)
         doubted = page.from <= first ? 0 : page.from - 1

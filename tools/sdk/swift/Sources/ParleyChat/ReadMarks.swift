@@ -19,7 +19,7 @@ final class ReadMarks: Live {
         (waiting[id], outcomes[id]) = (highest, promise)
         rows.put(Key.read + id, highest)
         session.changed.fire()
-        return Outcome(promise: promise)
+        return Outcome(wait: { try await promise.value() })
     }
 
     func abandon(_ error: ParleyError) {

@@ -9,6 +9,7 @@ enum Key {
     static let push = "push"
     static let cache = "cache/"
     static let cachedList = "cache/list"
+    static let cachedIsExact = "cache/exact"
     static let cachedRow = "cache/row/"
     static let cachedExtent = "cache/extent/"
     static let cachedMessage = "cache/message/"

@@ -3,6 +3,8 @@ import Foundation
 /// The incarnation before the first restore, and that of an older node.
 private let original = "0000000000000000"
 
+private func wallTime() -> Int { Int(Date().timeIntervalSince1970 * 1_000_000) }
+
 struct Identity: Codable {
     let user: String
     /// Logins repeat it, so that they get the same device.
@@ -19,6 +21,10 @@ struct Identity: Codable {
     var since = 0
     /// The device was logged out, and has not yet asked for what it missed.
     var isBehind = false
+    var accountCreated: Int?
+    var deviceCreated: Int?
+    /// The microseconds by which the node's clock was ahead of the wall clock at the last login.
+    var clockOffset: Int?
 
     /// The key for HTTP.
     var key: String { "\(user)~\(token)" }
@@ -69,27 +75,37 @@ final class Session {
     private var failures = 0
     private var skipsBackoff = false
     private var expectsLateLogin = true
-    private var clockOffset = Int(Date().timeIntervalSince1970 * 1_000_000) - steadyTime() * 1000
+    private var isStillLoggedIn = false  // The last refusal was due to another device's logout.
+    private var wasNewTokenRefused = false
+    private var steadyOffset = wallTime() - steadyTime() * 1000
 
     init(_ home: Address, _ user: String, _ options: ChatOptions, _ rows: Rows, _ login: @escaping ChatLogin) throws {
         (self.home, self.address, self.options, self.rows, self.login) = (home, home, options, rows, login)
         me = rows.get(Key.identity) ?? Identity(user: user)
         if me.user != user { throw ParleyError.store("the store belongs to \(me.user), not to \(user)") }
+        steadyOffset += me.clockOffset ?? 0
     }
 
+    var isExact: Bool { offers("exact_list") }
+    var maxBacklog: Int { isExact ? min(options.maxBacklog, Int(Int32.max)) : 0 }
+
     /// Returns microseconds by the node's clock.
-    func now() -> Int { steadyTime() * 1000 + clockOffset }
+    func now() -> Int { steadyTime() * 1000 + steadyOffset }
 
     func hasPassed(_ time: Int?) -> Bool { time.map { $0 <= now() } ?? false }
 
     func offers(_ feature: String) -> Bool { features.contains(feature) }
 
+    /// Tells whether the device skips so many missed records of a conversation.
+    func skips(_ records: Int) -> Bool { maxBacklog > 0 && records > maxBacklog }
+
     func save() { rows.put(Key.identity, me) }
 
     func remove(_ listener: any Listener) { listeners.removeAll { $0 === listener } }
 
-    /// Tells a listener whether this is the `welcome` of another deployment or incarnation.
+    /// Tells a listener whether this frame names another deployment, incarnation or account, so that seqs are void.
     func isReset(_ frame: ServerFrame) -> Bool {
+        if let created = frame.session?.accountCreated { return created != me.accountCreated ?? created }
         guard let welcome = frame.welcome, !me.deployment.isEmpty else { return false }
         return welcome.deployment != me.deployment || welcome.incarnation ?? original != me.incarnation
     }
@@ -208,9 +224,11 @@ final class Session {
         do {
             try await opened.request("hello", ["agent": "parley-chat-swift", "user": me.user, "features": ["rich"]])
             let given = credentials ?? .token(me.token)
+            let (rowUpdates, backlog) = (isExact ? true : nil, maxBacklog > 0 ? maxBacklog : nil)
             let fields: JSON = [
                 "name": me.user, "kind": options.kind, "label": options.label,
                 "password": given.password, "jwt": given.jwt, "token": given.token,
+                "row_updates": rowUpdates, "max_backlog": backlog,
             ]
             try await opened.request(
                 "login", fields.with(given.token == nil ? ["device": me.word] : ["resume": resume()]))
@@ -230,35 +248,48 @@ final class Session {
             learn(closing.elsewhere)
             skipsBackoff = !closing.elsewhere.isEmpty && online != nil
         }
-        if frame.closing != nil || online == nil, let refusal = ParleyError(frame) { throw refusal }
+        if frame.closing != nil || online == nil, let refusal = ParleyError(frame) {
+            isStillLoggedIn = (frame.error?.stillLoggedIn ?? frame.closing?.stillLoggedIn) == true
+            throw refusal
+        }
         if let accepted = frame.session, online == nil { accept(accepted) }
         for listener in listeners { listener.receive(frame) }
         changed.fire()
+        if isReset(frame) { (me.isBehind, me.accountCreated) = (me.since != 0, nil) }
+        if let created = frame.session?.accountCreated {
+            me.accountCreated = created
+            save()
+        }
         guard let welcome = frame.welcome else { return }
         learn(welcome.nodes)
         features = welcome.features
-        if isReset(frame) && me.since != 0 { me.isBehind = true }
         me.deployment = welcome.deployment
         me.incarnation = welcome.incarnation ?? original
     }
 
     private func accept(_ accepted: ParleyModels.Session) {
-        clockOffset = accepted.time - steadyTime() * 1000
+        (steadyOffset, me.clockOffset) = (accepted.time - steadyTime() * 1000, accepted.time - wallTime())
         if let credentials {
             me.isLent = credentials.token != nil
             me.token = credentials.token ?? accepted.token ?? ""
         }
         me.devices = [accepted.device] + me.devices.filter { $0 != accepted.device }.prefix(15)
+        // An older node does not tell whether it has kept the device of a short token.
+        let isSameDevice =
+            accepted.deviceCreated == nil
+            ? !me.isLent && credentials == nil
+            : accepted.deviceCreated == me.deviceCreated && (me.isLent || credentials == nil)
+        me.deviceCreated = accepted.deviceCreated
         if me.since == 0 {
             me.since = accepted.time
-        } else if me.isLent || credentials != nil {
+        } else if !isSameDevice {
             me.isBehind = true
         }
         save()
         credentials = nil
         failures = 0
         online = connection
-        (isUnreachable, isLoggedOut) = (false, false)
+        (isUnreachable, isLoggedOut, wasNewTokenRefused) = (false, false, false)
         loggedIn.fire()
         state = .online
     }
@@ -270,18 +301,24 @@ final class Session {
 
     private func mayRetry(_ error: ParleyError) -> Bool {
         let (wasOnline, wasLent, wasExpected) = (online != nil, credentials?.token != nil, expectsLateLogin)
-        online = nil
+        let keepsCache = isStillLoggedIn || error.code == .tokenExpired
+        (online, isStillLoggedIn) = (nil, false)
         if credentials?.password == nil { credentials = nil }  // A token may expire while the node is away.
         expectsLateLogin = error.code != .replaced
         if error.code == .replaced { return wasExpected }
         if [.revoked, .wrongCredentials, .tokenExpired].contains(error.code) && !me.token.isEmpty {
-            if error.code != .tokenExpired { noteLogout() }
+            if !keepsCache { noteLogout() }
             me.token = ""
             save()
             skipsBackoff = true
             return error.code != .revoked
         }
         if wasOnline { return error.code != .displaced && error.code != .locked }
+        // A logout may have ended a new short token on its way here.
+        if error.code == .wrongCredentials && wasLent && (keepsCache || !wasNewTokenRefused) {
+            wasNewTokenRefused = true
+            return true
+        }
         return error.isRetryable || error.code == .tokenExpired && wasLent
     }
 }

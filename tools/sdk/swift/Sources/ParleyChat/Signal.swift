@@ -24,8 +24,10 @@ func backoff(_ failures: Int) -> Int {
 final class Signal {
     private var waiters: [(id: Int, continuation: CheckedContinuation<Void, Never>)] = []
     private var lastId = 0
+    private(set) var count = 0
 
     func fire() {
+        count += 1
         for waiter in waiters { waiter.continuation.resume() }
         waiters = []
     }

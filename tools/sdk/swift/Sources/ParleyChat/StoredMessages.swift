@@ -4,6 +4,8 @@ final class Extent: Codable {
     var head = 0
     /// The highest seq that is known to exist.
     var wanted = 0
+    /// The messages up to here must be read again.
+    var doubted: Int?
     /// The time of the last activity.
     var active = 0
     /// The time at which the first stored message disappears.
@@ -13,11 +15,11 @@ final class Extent: Codable {
     var needsPage = false
     var keepsPins = false
     var needsPins = false
-    /// Only the node has the annotations, replies or reactions of these messages.
+    /// These messages must be read again.
     var outdated: Set<Int> = []
     /// The node has stored these own entries behind `head`. Windows show them until their records come.
     var answered: [Entry] = []
-    /// The seq of the user's last change of each reaction, by message. It is negative after `unreact`.
+    /// Release 0.4.0 kept the user's reactions here, by message. A negative value stands for `unreact`.
     var reacted: [Int: [String: Int]] = [:]
 
     var isNew: Bool { head == 0 && answered.isEmpty }
@@ -50,12 +52,14 @@ final class StoredMessages {
         }
         extent.from = extent.isLeft ? tail.head + 1 : tail.from
         extent.expires = expiries.min()
+        extent.reacted = [:]
         rows.put(Key.cachedExtent + id, extent)
     }
 
     private func load(_ prefix: String) -> [Message] {
         let records = Array(rows.load("\(prefix)\(id)/", as: Message.self).values)
         for record in records { saved[prefix, default: [:]][record.seq] = record }
-        return records
+        return records.map { x in extent.reacted[x.seq].map { x.withOwnReactions(Set($0.filter { $1 > 0 }.keys)) } ?? x
+        }
     }
 }

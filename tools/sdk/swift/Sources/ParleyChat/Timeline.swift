@@ -41,8 +41,8 @@ final class Timeline {
     /// Applies a record to the message that it names. Applying it again changes nothing.
     func fold(_ record: Message, _ user: String) {
         switch record {
-        case .revision(let x): change(x.target) { $0.revised(x) }
-        case .event(let x): change(x.target) { $0.tallied(x, user) }
+        case .revision(let x): change(x.target) { (x.sender == user ? $0.withOwnReaction(x) : $0).revised(x) }
+        case .event(let x): change(x.target) { $0.tallied(x.tally, isOwn: x.sender == user) }
         default: change(record.threadRoot) { $0.withReply(record.seq) }
         }
     }
@@ -96,7 +96,8 @@ final class Timeline {
         records.enumerated().compactMap { isShown($1) && !isErasedRevision($1, at: $0) ? $1 : nil }
     }
 
-    private func isShown(_ record: Message) -> Bool { thread != nil || record.apart != true }
+    /// The node takes a recalled or expired reply out of its thread.
+    private func isShown(_ x: Message) -> Bool { thread == nil ? x.apart != true : x.tombstone?.why != .recalled }
 
     /// A tombstone that does not raise the ordinal was an edit or a reaction.
     private func isErasedRevision(_ record: Message, at place: Int) -> Bool {
@@ -128,10 +129,10 @@ final class Timeline {
 func rowsOf(_ stored: [WindowRow], _ pending: [(Entry, draft: Message)], isAppended: (Message) -> Bool) -> [WindowRow] {
     var rows = stored
     for (entry, draft) in pending {
-        if !entry.isRefused, let target = draft.revision?.target ?? draft.threadRoot {
-            if let i = rows.lastIndex(where: { $0.message.seq == target }) { rows[i].foresee(draft) }
+        if !entry.isRefused, let target = draft.revision?.target ?? draft.threadRoot ?? entry.vote?.seq {
+            if let i = rows.lastIndex(where: { $0.message.seq == target }) { rows[i].foresee(entry, draft) }
         }
-        guard draft.revision == nil, isAppended(draft) else { continue }
+        guard draft.content != nil, isAppended(draft) else { continue }
         let unsent = entry.sent == nil ? entry.unsent : nil
         let progress = entry.copies.isEmpty || unsent == nil ? nil : entry.progress
         rows.append(WindowRow(id: ownKey(entry.key), message: draft, unsent: unsent, progress: progress))
@@ -146,14 +147,11 @@ func key(of x: Message) -> String {
 }
 
 extension WindowRow {
-    /// Makes the row as it will be once the node has stored an own reply or revision.
-    fileprivate mutating func foresee(_ draft: Message) {
-        if draft.revision == nil { message = message.with(["replies": message.replyCount + 1]) }
-        guard let revision = draft.revision, let content = message.content else { return }
-        let reaction = revision.reaction ?? ""
-        var count = content.reactions?[reaction] ?? 0
-        if revision.change == .react && reacted.insert(reaction).inserted { count += 1 }
-        if revision.change == .unreact && reacted.remove(reaction) != nil { count -= 1 }
-        message = message.revised(revision.with(["seq": (content.edited ?? content.seq) + 1, "count": count]))
+    /// Makes the row as it will be once the node has an own reply, revision or vote.
+    fileprivate mutating func foresee(_ entry: Entry, _ draft: Message) {
+        if draft.content != nil { message = message.with(["replies": message.replyCount + 1]) }
+        if let x = draft.revision { message = message.withOwnReaction(x).revised(x.after(message)) }
+        if let vote = entry.vote { message = message.voted(vote.options) }
+        reacted = message.reacted
     }
 }

@@ -16,7 +16,7 @@ public struct WindowRow: Hashable, Identifiable, Sendable {
     /// The sender's display name, once the chat has the profile.
     public internal(set) var name: String?
     public internal(set) var receipt: ReceiptState?
-    /// The user's own reactions, as far as this device has seen them.
+    /// The user's own reactions.
     public internal(set) var reacted: Set<String> = []
 }
 

@@ -1,10 +1,17 @@
 import Foundation
+import FoundationNetworking
 import ParleyChat
 import PlainSocket
 
 @ChatActor
 func write(_ line: JSON) {
     try? FileHandle.standardOutput.write(contentsOf: JSONEncoder().encode(line) + [10])
+}
+
+func fetchToken(_ url: String) async throws -> Credentials {
+    let (body, response) = try await URLSession.shared.data(from: URL(string: url)!)
+    guard (response as? HTTPURLResponse)?.statusCode == 200 else { throw URLError(.badServerResponse) }
+    return .token(String(decoding: body, as: UTF8.self))
 }
 
 /// Opens and closes chats, and answers commands.
@@ -40,11 +47,12 @@ final class Adapter {
         case "open":
             var options = ChatOptions()
             options.openSocket = { PlainSocket(url: $0) }
+            options.maxBacklog = x.number("max_backlog") ?? 0
             let store = SQLiteStore(folder: URL(fileURLWithPath: x.text("store")))
             let url = URL(string: x.text("url"))!
             app = App(
-                try await Chat.connect(url: url, user: x.text("user"), store: store, options: options) { _ in
-                    .jwt(x.text("jwt"))
+                try await Chat.connect(url: url, user: x.text("user"), store: store, options: options) {
+                    x["tokens"] == .null ? .jwt(x.text("jwt")) : try await fetchToken("\(x.text("tokens"))/\($0)")
                 })
         case "close":
             await close()

@@ -26,7 +26,8 @@ final class App {
 
     func carryOut(_ name: String, _ x: JSON, _ onQueued: @ChatActor () -> Void) async throws -> JSON {
         let (to, seq) = (x.text("to"), x.number("seq") ?? 0)
-        let content = SendMessageBody(text: String?(json: x["text"]), thread: x.number("thread"))
+        var content = SendMessageBody()
+        for name in ["text", "thread", "mentions", "reply_to", "poll"] { content.json[name] = x[name] }
         let key = "\(name) \(chat.idOf(to))"
         func queued<T>(_ outcome: Outcome<T>) async throws -> T {
             onQueued()
@@ -38,7 +39,14 @@ final class App {
             let file = OutgoingFile(URL(fileURLWithPath: x.text("path")))
             return try await queued(chat.enqueue(content, files: [file], to: to)).json
         case "edit": return try await queued(chat.enqueueEdit(seq, in: to, to: content)).json
-        case "react": return try await queued(chat.enqueueReaction(x.text("reaction"), to: seq, in: to)).json
+        case "react":
+            return try await queued(chat.enqueueReaction(x.text("reaction"), to: seq, in: to, on: x["on"] != false))
+                .json
+        case "recall": return try await queued(chat.enqueueRecall(seq, in: to)).json
+        case "vote": return try await queued(chat.enqueueVote([Int](json: x["options"]), on: seq, in: to)).json
+        case "retry": for entry in await refused(to) { try await chat.retry(entry.key) }
+        case "outbox": return ["waiting": await unsent().filter { $0.refusal == nil }.count]
+        case "close_window": windows.removeValue(forKey: windowKey(x))?.close()
         case "read": try await queued(chat.markRead(seq, in: to))
         case "cancel":
             let row = try window(x).state.rows.first { $0.id == x.text("key") }
@@ -92,17 +100,23 @@ final class App {
         return latest[key] ?? [:]
     }
 
+    private func windowKey(_ x: JSON) -> String { "\(chat.idOf(x.text("to"))) \(x["thread"])" }
+
     private func window(_ x: JSON) throws -> ChatWindow {
-        let key = "\(chat.idOf(x.text("to"))) \(x["thread"])"
+        let (key, size) = (windowKey(x), x.number("size") ?? 20)
         if let window = windows[key] { return window }
-        let window = try chat.window(x.text("to"), pageSize: 20, thread: x.number("thread"), at: x.number("at"))
+        let window = try chat.window(x.text("to"), pageSize: size, thread: x.number("thread"), at: x.number("at"))
         windows[key] = window
         follow(window.states) { write(["window": $0.line]) }
         return window
     }
 
-    private func refused(_ to: String) async -> [Unsent] {
-        for await all in chat.unsent { return all.filter { $0.conversation == chat.idOf(to) && $0.refusal != nil } }
+    private func unsent() async -> [Unsent] {
+        for await all in chat.unsent { return all }
         return []
+    }
+
+    private func refused(_ to: String) async -> [Unsent] {
+        await unsent().filter { $0.conversation == chat.idOf(to) && $0.refusal != nil }
     }
 }

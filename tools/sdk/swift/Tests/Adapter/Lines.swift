@@ -21,21 +21,19 @@ extension ChatState {
 
 extension ListRow {
     var line: JSON {
-        [
-            "conversation": id, "title": title, "unread": conversation.unread, "mentions": conversation.mentions,
-            "last": conversation.last,
-        ]
+        var line = conversation.json
+        line["title"] = .string(title)
+        return line
     }
 }
 
 extension WindowRow {
     var line: JSON {
-        let content = message.content
-        return [
-            "key": id, "seq": message.seq, "type": message.type, "text": content?.text, "reactions": content?.reactions,
-            "name": name, "file": content?.files.first?.name, "replies": content?.replies ?? message.tombstone?.replies,
-            "receipt": receipt?.rawValue, "refused": unsent?.refusal?.code,
+        let own: JSON = [
+            "key": id, "name": name, "file": message.content?.files.first?.name, "reacted": reacted.sorted(),
+            "receipt": receipt?.rawValue, "refused": unsent?.refusal?.code, "seq": message.seq,
         ]
+        return .object([String: JSON](json: message.json).merging([String: JSON](json: own)) { $1 })
     }
 }
 

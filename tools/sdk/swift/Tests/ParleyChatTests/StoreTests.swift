@@ -57,3 +57,18 @@ import Testing
         #expect(try [s.bob, s.ada].map { try next.window($0).state.rows.count } == [0, 1])
     }
 }
+
+@Test func aStoreOfRelease040OpensWithItsTokenItsCacheAndItsOutbox() async throws {
+    try await Stage.play { s in
+        try FileManager.default.copyItem(atPath: "Tests/store-0.4.0", toPath: s.path("@old").path)
+        let old = try await s.connect("@old", .offline) { _ in throw ParleyError(.refused, .failed, "asked") }
+        try await first(of: old.states) { if case .offline(let error) = $0 { error.code == .retry } else { false } }
+        let state = try old.window("@old").state
+        #expect(state.texts == ["cached", "unsent"])
+        #expect(state.rows.first?.reacted == ["yes"])
+        #expect(try await first(of: old.conversations).map(\.conversation.head) == [2])
+        await old.close()
+        let window = try await s.connect("@old").window("@old")
+        try await first(of: window.states) { $0.texts == ["unsent"] && $0.rows[0].message.seq == 1 }
+    }
+}
