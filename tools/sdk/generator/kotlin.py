@@ -4,7 +4,7 @@ import re
 import textwrap
 
 from .api import BYTES, NOTICE, Api, Field, Record, Route, Schema, Union, UnsupportedError, name_of
-from .released_order import position, released_count
+from .released_order import position, released_counts
 
 PLAIN = {"string": "String", "integer": "Long", "number": "Double", "boolean": "Boolean"}
 # The results that are no JSON, and what makes them of the answer's bytes.
@@ -128,17 +128,32 @@ def _record(api: Api, record: Record) -> str:
         modifiers = "override " * (x.name in inherited) + ("var" if is_input else "val")
         lines += [*_field_doc(api, x), f"    {renamed}{modifiers} {_declaration(api, x)},"]
     lines.append(")" + "".join(f" : {x.name}" for x in unions))
-    if not has_overloads and 0 < released_count(record.name) < len(fields):
+    if earlier := [x for x in released_counts(record.name) if x < len(fields)]:
         lines[-1] += " {"
-        lines += [*_released_constructor(api, fields, released_count(record.name)), "}"]
+        lines.append("    // The signatures of earlier releases, for Java.")
+        for count in earlier:
+            lines += _released_signatures(api, record.name, fields, count, not has_overloads)
+        lines.append("}")
     return "\n".join(lines)
 
 
-def _released_constructor(api: Api, fields: list[Field], count: int) -> list[str]:
-    values = [*(_camel(x.name) for x in fields[:count]), *["null"] * (len(fields) - count)]
-    return ["    /** The constructor of the last release, for Java. */", "    constructor(",
-            *(f"        {_declaration(api, x, '')}," for x in fields[:count]),
-            "    ) : this(", *(f"        {x}," for x in values), "    )"]
+def _released_signatures(api: Api, name: str, fields: list[Field], count: int,
+                         needs_constructor: bool) -> list[str]:
+    parameters = ", ".join(_declaration(api, x, "") for x in fields[:count])
+    names = [_camel(x.name) for x in fields]
+    members = [f"fun copy({parameters}): {name} = copy({', '.join(names)})"]
+    if needs_constructor:
+        values = [*names[:count], *["null"] * (len(names) - count)]
+        members.insert(0, f"constructor({parameters}) : this({', '.join(values)})")
+    return [line for x in members for line in ["", *_wrapped(x)]]
+
+
+def _wrapped(member: str) -> list[str]:
+    """Breaks lines only after commas."""
+    kept = re.sub(r"(?<!,) ", "\0", member)
+    lines = textwrap.wrap(kept, 116, initial_indent="    ", subsequent_indent="        ",
+                          break_long_words=False)
+    return [x.replace("\0", " ") for x in lines]
 
 
 def _union(api: Api, union: Union) -> str:

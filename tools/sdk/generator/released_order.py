@@ -1,4 +1,4 @@
-"""Keeps the positions that parameters had in the last release. Java has no named arguments."""
+"""Keeps the positions that parameters had in each release. Java has no named arguments."""
 
 import re
 from functools import cache
@@ -6,12 +6,13 @@ from pathlib import Path
 
 FILE = Path(__file__).with_suffix(".txt")
 HEADING = "# The parameters of Kotlin's released classes and calls: generate.py --record-order.\n"
+END = "|"  # An earlier release had only the parameters before it.
 
 
 @cache
 def _released() -> dict[str, list[str]]:
     lines = [x.split() for x in FILE.read_text().splitlines() if not x.startswith("#")]
-    return {owner: names for owner, *names in lines}
+    return {owner: words for owner, *words in lines}
 
 
 def position(owner: str, parameter: str) -> int:
@@ -20,9 +21,16 @@ def position(owner: str, parameter: str) -> int:
     return names.index(parameter) if parameter in names else len(names)
 
 
-def released_count(owner: str) -> int:
-    """Returns how many parameters the last release had, or 0 if it lacked the class or call."""
-    return len(_released().get(owner, []))
+def released_counts(owner: str) -> list[int]:
+    """Returns each number of parameters that the class or call has had in a release."""
+    words = [*_released()[owner], END] if owner in _released() else []
+    return [i - words[:i].count(END) for i, x in enumerate(words) if x == END]
+
+
+def _line(owner: str, names: list[str]) -> str:
+    before = _released().get(owner, [])
+    added = [x for x in names if x not in before]
+    return " ".join([owner, *before, *[END] * bool(before and added), *added]) + "\n"
 
 
 def record(source: str) -> None:
@@ -30,4 +38,4 @@ def record(source: str) -> None:
     code = re.sub(r"(?s)/\*.*?\*/", "", source)
     found = re.findall(r"(?s)(?:data class|suspend fun) (\w+)[^(]*\(\n(.*?)\n *\)", code)
     FILE.write_text(HEADING + "".join(
-        " ".join([owner, *re.findall(r"([\w`]+): ", text)]) + "\n" for owner, text in found))
+        _line(owner, re.findall(r"([\w`]+): ", text)) for owner, text in found))

@@ -636,7 +636,19 @@ data class AbsenceData(
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
     val room: RoomContext? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, conversation: String, kind: String, sender: String, seq: Long, time: Long,
+        unread: Long, mentions: Long, mentioned: Boolean, deviceKinds: List<String>, people: List<Profile>?,
+        title: String?) : this(user, conversation, kind, sender, seq, time, unread, mentions, mentioned,
+        deviceKinds, people, title, null, null)
+
+    fun copy(user: String, conversation: String, kind: String, sender: String, seq: Long, time: Long, unread: Long,
+        mentions: Long, mentioned: Boolean, deviceKinds: List<String>, people: List<Profile>?,
+        title: String?): AbsenceData = copy(user, conversation, kind, sender, seq, time, unread, mentions,
+        mentioned, deviceKinds, people, title, tenant, room)
+}
 
 /** An account, as services see it. */
 @Serializable
@@ -661,7 +673,17 @@ data class Account(
     val tenant: String? = null,
     /** The name of the user's profile of rights, if a backend has given one. */
     val rights: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
+        confined: Boolean?, directory: String?) : this(name, service, created, lastSeen, locked, id, confined,
+        directory, null, null, null, null)
+
+    fun copy(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
+        confined: Boolean?, directory: String?): Account = copy(name, service, created, lastSeen, locked, id,
+        confined, directory, lockedUntil, lockedByApp, tenant, rights)
+}
 
 /** One page of all accounts. */
 @Serializable
@@ -775,7 +797,13 @@ data class BlockData(
     val people: List<Profile>? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, other: String, people: List<Profile>?) : this(user, other, people, null)
+
+    fun copy(user: String, other: String, people: List<Profile>?): BlockData = copy(user, other, people, tenant)
+}
 
 /** Sends a message to every account. */
 @Serializable
@@ -800,7 +828,12 @@ data class BroadcastBody @JvmOverloads constructor(
     /** The text that stands for the message in lists, quotes and notifications, of up to 256 bytes. */
     var summary: String? = null,
     var push: PushTextInput? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(text: String?, location: LocationInput?, kind: String?, body: String?, forwarded: String?,
+        data: JsonObject?): BroadcastBody = copy(text, location, kind, body, forwarded, data, summary, push)
+}
 
 /** The permissions or the rights that the user has from now on. */
 @Serializable
@@ -927,7 +960,12 @@ data class ChangeMemberBody @JvmOverloads constructor(
     var data: JsonObject? = null,
     /** Gives the members a role that the room's type adds, in the place of member or admin. */
     @SerialName("app_role") var appRole: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(role: String?, mutedUntil: Long?, data: JsonObject?): ChangeMemberBody = copy(role, mutedUntil, data,
+        appRole)
+}
 
 /** Changes your profile, and the audience of your presence. */
 @Serializable
@@ -1019,7 +1057,16 @@ data class ChangeRoomBody @JvmOverloads constructor(
     var type: String? = null,
     /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
     var picture: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(title: String?, announcement: String?, access: String?, quiet: Boolean?, keep: RetentionInput?,
+        owner: String?, claim: Boolean?, inviters: String?, slow: Long?, newcomers: Long?, history: String?,
+        managed: Boolean?, data: JsonObject?, tags: List<String>?, directory: String?, sealable: Boolean?,
+        membersMentionAll: Boolean?): ChangeRoomBody = copy(title, announcement, access, quiet, keep, owner, claim,
+        inviters, slow, newcomers, history, managed, data, tags, directory, sealable, membersMentionAll, type,
+        picture)
+}
 
 /** Marks the replies to a message as read, or follows or unfollows them. */
 @Serializable
@@ -1068,23 +1115,13 @@ data class Closing(
      */
     @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        code: String,
-        text: String,
-        retryable: Boolean,
-        elsewhere: List<String>,
-        stopped: Boolean?,
-        retryAfterMs: Long?,
-    ) : this(
-        code,
-        text,
-        retryable,
-        elsewhere,
-        stopped,
-        retryAfterMs,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(code: String, text: String, retryable: Boolean, elsewhere: List<String>, stopped: Boolean?,
+        retryAfterMs: Long?) : this(code, text, retryable, elsewhere, stopped, retryAfterMs, null)
+
+    fun copy(code: String, text: String, retryable: Boolean, elsewhere: List<String>, stopped: Boolean?,
+        retryAfterMs: Long?): Closing = copy(code, text, retryable, elsewhere, stopped, retryAfterMs, stillLoggedIn)
 }
 
 /** Confirms notices, so that they do not come again. */
@@ -1133,7 +1170,14 @@ data class ContactData(
     val people: List<Profile>? = null,
     /** The tenant to which the users belong, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, contact: String, people: List<Profile>?) : this(user, contact, people, null)
+
+    fun copy(user: String, contact: String, people: List<Profile>?): ContactData = copy(user, contact, people,
+        tenant)
+}
 
 /** One page of contacts, contact requests or blocked users. */
 @Serializable
@@ -1250,90 +1294,53 @@ data class ContentMessage(
     /** The reader's own reactions. Only folded history has this field. */
     @SerialName("own_reactions") val ownReactions: List<String>? = null,
 ) : Message {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        clientId: ClientId?,
-        text: String?,
-        file: File?,
-        location: Location?,
-        kind: String?,
-        body: String?,
-        replyTo: Long?,
-        mentions: List<String>?,
-        forwarded: String?,
-        interrupted: Boolean?,
-        data: JsonObject?,
-        sealed: Sealed?,
-        attachments: List<File>?,
-        thread: Long?,
-        mentionAll: Boolean?,
-        expires: Long?,
-        fallback: Long?,
-        alert: String?,
-        edited: Long?,
-        reactions: Map<String, Long>?,
-        reactionRecords: Map<String, Long>?,
-        replies: Long?,
-        lastReply: Long?,
-        aside: Long?,
-        apart: Boolean?,
-        mentionSpans: List<MentionSpan>?,
-        summary: String?,
-        push: PushText?,
-        poll: Poll?,
-        alsoInRoom: Boolean?,
-        annotations: List<Annotation>?,
-        tally: Tally?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        clientId,
-        text,
-        file,
-        location,
-        kind,
-        body,
-        replyTo,
-        mentions,
-        forwarded,
-        interrupted,
-        data,
-        sealed,
-        attachments,
-        thread,
-        mentionAll,
-        expires,
-        fallback,
-        alert,
-        edited,
-        reactions,
-        reactionRecords,
-        replies,
-        lastReply,
-        aside,
-        apart,
-        mentionSpans,
-        summary,
-        push,
-        poll,
-        alsoInRoom,
-        annotations,
-        tally,
-        null,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, clientId: ClientId?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Sealed?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, edited: Long?, reactions: Map<String, Long>?,
+        reactionRecords: Map<String, Long>?, replies: Long?, lastReply: Long?) : this(conversation, seq, ordinal,
+        time, senderId, sender, type, clientId, text, file, location, kind, body, replyTo, mentions, forwarded,
+        interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, edited, reactions,
+        reactionRecords, replies, lastReply, null, null, null, null, null, null, null, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, clientId: ClientId?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Sealed?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, edited: Long?, reactions: Map<String, Long>?,
+        reactionRecords: Map<String, Long>?, replies: Long?, lastReply: Long?): ContentMessage = copy(conversation,
+        seq, ordinal, time, senderId, sender, type, clientId, text, file, location, kind, body, replyTo, mentions,
+        forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, edited,
+        reactions, reactionRecords, replies, lastReply, aside, apart, mentionSpans, summary, push, poll, alsoInRoom,
+        annotations, tally, keepsUnread, ownReactions)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, clientId: ClientId?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Sealed?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, edited: Long?, reactions: Map<String, Long>?,
+        reactionRecords: Map<String, Long>?, replies: Long?, lastReply: Long?, aside: Long?, apart: Boolean?,
+        mentionSpans: List<MentionSpan>?, summary: String?, push: PushText?, poll: Poll?, alsoInRoom: Boolean?,
+        annotations: List<Annotation>?, tally: Tally?) : this(conversation, seq, ordinal, time, senderId, sender,
+        type, clientId, text, file, location, kind, body, replyTo, mentions, forwarded, interrupted, data, sealed,
+        attachments, thread, mentionAll, expires, fallback, alert, edited, reactions, reactionRecords, replies,
+        lastReply, aside, apart, mentionSpans, summary, push, poll, alsoInRoom, annotations, tally, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, clientId: ClientId?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Sealed?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, edited: Long?, reactions: Map<String, Long>?,
+        reactionRecords: Map<String, Long>?, replies: Long?, lastReply: Long?, aside: Long?, apart: Boolean?,
+        mentionSpans: List<MentionSpan>?, summary: String?, push: PushText?, poll: Poll?, alsoInRoom: Boolean?,
+        annotations: List<Annotation>?, tally: Tally?): ContentMessage = copy(conversation, seq, ordinal, time,
+        senderId, sender, type, clientId, text, file, location, kind, body, replyTo, mentions, forwarded,
+        interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, edited, reactions,
+        reactionRecords, replies, lastReply, aside, apart, mentionSpans, summary, push, poll, alsoInRoom,
+        annotations, tally, keepsUnread, ownReactions)
 }
 
 /** A conversation in the user's list. */
@@ -1406,64 +1413,39 @@ data class Conversation(
     /** The node skips the records before `next` because of `max_backlog`. Only a push has this field. */
     val skipped: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        kind: String,
-        title: String,
-        head: Long,
-        read: Long,
-        unread: Long,
-        firstSeq: Long,
-        lastSeq: Long,
-        mentions: Long,
-        active: Long,
-        pinned: Boolean,
-        mutedUntil: JsonPrimitive,
-        hidden: Boolean,
-        last: Message?,
-        trimmed: Boolean?,
-        next: Long?,
-        tags: List<String>?,
-        data: JsonObject?,
-        memberData: JsonObject?,
-        sealed: Boolean?,
-        unreadFrom: Long?,
-        notify: String?,
-        revised: Boolean?,
-        picture: Long?,
-        pictureUrl: String?,
-    ) : this(
-        conversation,
-        kind,
-        title,
-        head,
-        read,
-        unread,
-        firstSeq,
-        lastSeq,
-        mentions,
-        active,
-        pinned,
-        mutedUntil,
-        hidden,
-        last,
-        trimmed,
-        next,
-        tags,
-        data,
-        memberData,
-        sealed,
-        unreadFrom,
-        notify,
-        revised,
-        picture,
-        pictureUrl,
-        null,
-        null,
-        null,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
+        firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
+        hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
+        memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?) : this(conversation, kind,
+        title, head, read, unread, firstSeq, lastSeq, mentions, active, pinned, mutedUntil, hidden, last, trimmed,
+        next, tags, data, memberData, sealed, unreadFrom, notify, null, null, null, null, null, null, null)
+
+    fun copy(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
+        firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
+        hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
+        memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?,
+        notify: String?): Conversation = copy(conversation, kind, title, head, read, unread, firstSeq, lastSeq,
+        mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data, memberData, sealed,
+        unreadFrom, notify, revised, picture, pictureUrl, preview, revisedSeqs, keptFrom, skipped)
+
+    constructor(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
+        firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
+        hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
+        memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?, revised: Boolean?,
+        picture: Long?, pictureUrl: String?) : this(conversation, kind, title, head, read, unread, firstSeq,
+        lastSeq, mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data, memberData, sealed,
+        unreadFrom, notify, revised, picture, pictureUrl, null, null, null, null)
+
+    fun copy(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
+        firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
+        hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
+        memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?, revised: Boolean?,
+        picture: Long?, pictureUrl: String?): Conversation = copy(conversation, kind, title, head, read, unread,
+        firstSeq, lastSeq, mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data,
+        memberData, sealed, unreadFrom, notify, revised, picture, pictureUrl, preview, revisedSeqs, keptFrom,
+        skipped)
 }
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -1500,7 +1482,21 @@ data class ConversationHead(
     /** The name of the room's type, if it has one. */
     val type: String? = null,
     val picture: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(time: Long, title: String?, announcement: String?, access: String?, live: Boolean?,
+        sharedFrom: Long?, keep: Retention?, tags: List<String>?, data: JsonObject?, directory: String?,
+        membersMentionAll: Boolean?, disappearing: Long?) : this(time, title, announcement, access, live,
+        sharedFrom, keep, tags, data, directory, membersMentionAll, disappearing, null, null, null, null, null,
+        null, null, null)
+
+    fun copy(time: Long, title: String?, announcement: String?, access: String?, live: Boolean?, sharedFrom: Long?,
+        keep: Retention?, tags: List<String>?, data: JsonObject?, directory: String?, membersMentionAll: Boolean?,
+        disappearing: Long?): ConversationHead = copy(time, title, announcement, access, live, sharedFrom, keep,
+        tags, data, directory, membersMentionAll, disappearing, quiet, slow, newcomers, inviters, sealable,
+        orphaned, type, picture)
+}
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
 @Serializable
@@ -1536,7 +1532,15 @@ data class ConversationHeadInput @JvmOverloads constructor(
     /** The name of the room's type, if it has one. */
     var type: String? = null,
     var picture: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(time: Long, title: String?, announcement: String?, access: String?, live: Boolean?, sharedFrom: Long?,
+        keep: RetentionInput?, tags: List<String>?, data: JsonObject?, directory: String?,
+        membersMentionAll: Boolean?, disappearing: Long?): ConversationHeadInput = copy(time, title, announcement,
+        access, live, sharedFrom, keep, tags, data, directory, membersMentionAll, disappearing, quiet, slow,
+        newcomers, inviters, sealable, orphaned, type, picture)
+}
 
 /** One page of the user's conversations. */
 @Serializable
@@ -1573,7 +1577,17 @@ data class ConversationsPage(
     @SerialName("more_changes") val moreChanges: Boolean? = null,
     /** The node cannot tell what has changed since that cursor. This is the first page of the list. */
     @SerialName("too_old") val tooOld: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
+        people: List<Profile>?, badge: Long?, next: String?) : this(conversations, total, unread, mutedUnread,
+        mentions, people, badge, next, null, null, null, null)
+
+    fun copy(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
+        people: List<Profile>?, badge: Long?, next: String?): ConversationsPage = copy(conversations, total, unread,
+        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld)
+}
 
 /** Creates a room. */
 @Serializable
@@ -1612,7 +1626,14 @@ data class CreateRoomBody @JvmOverloads constructor(
     var sealed: Boolean? = null,
     /** The name of the room's type. Only backends give one. */
     var type: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(title: String, members: List<String>?, access: String?, live: Boolean?, managed: Boolean?,
+        history: String?, data: JsonObject?, tags: List<String>?, directory: String?, unlessBlocked: Boolean?,
+        sealable: Boolean?): CreateRoomBody = copy(title, members, access, live, managed, history, data, tags,
+        directory, unlessBlocked, sealable, sealed, type)
+}
 
 /** Dismisses a case, or erases its messages. */
 @Serializable
@@ -1636,7 +1657,13 @@ data class DeletionData(
     val id: String? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, people: List<Profile>?, id: String?) : this(user, people, id, null)
+
+    fun copy(user: String, people: List<Profile>?, id: String?): DeletionData = copy(user, people, id, tenant)
+}
 
 /** The way of one message to one user. */
 @Serializable
@@ -1709,7 +1736,15 @@ data class DeviceData(
     val label: String? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, device: String, kind: String, people: List<Profile>?, label: String?) : this(user,
+        device, kind, people, label, null)
+
+    fun copy(user: String, device: String, kind: String, people: List<Profile>?,
+        label: String?): DeviceData = copy(user, device, kind, people, label, tenant)
+}
 
 /** The user's devices. */
 @Serializable
@@ -1790,7 +1825,24 @@ data class EditMessageBody @JvmOverloads constructor(
      * writing marks the whole conversation as read. It needs the feature `exact_list`.
      */
     @SerialName("unseen_from") var unseenFrom: Long? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(text: String?, file: FileInput?, location: LocationInput?, kind: String?, body: String?,
+        sealed: SealedInput?, replyTo: Long?, mentions: List<String>?, forwarded: String?, data: JsonObject?,
+        attachments: List<FileInput>?, thread: Long?, mentionAll: Boolean?,
+        alert: String?): EditMessageBody = copy(text, file, location, kind, body, sealed, replyTo, mentions,
+        forwarded, data, attachments, thread, mentionAll, alert, mentionSpans, summary, push, poll, alsoInRoom,
+        unseenFrom)
+
+    fun copy(text: String?, file: FileInput?, location: LocationInput?, kind: String?, body: String?,
+        sealed: SealedInput?, replyTo: Long?, mentions: List<String>?, forwarded: String?, data: JsonObject?,
+        attachments: List<FileInput>?, thread: Long?, mentionAll: Boolean?, alert: String?,
+        mentionSpans: List<MentionSpanInput>?, summary: String?, push: PushTextInput?, poll: PollInput?,
+        alsoInRoom: Boolean?): EditMessageBody = copy(text, file, location, kind, body, sealed, replyTo, mentions,
+        forwarded, data, attachments, thread, mentionAll, alert, mentionSpans, summary, push, poll, alsoInRoom,
+        unseenFrom)
+}
 
 /** Joins a room by a link, or shows the room to which the link leads. */
 @Serializable
@@ -1823,21 +1875,13 @@ data class Error(
      */
     @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        code: String,
-        text: String,
-        retryable: Boolean,
-        stopped: Boolean?,
-        retryAfterMs: Long?,
-    ) : this(
-        code,
-        text,
-        retryable,
-        stopped,
-        retryAfterMs,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(code: String, text: String, retryable: Boolean, stopped: Boolean?, retryAfterMs: Long?) : this(code,
+        text, retryable, stopped, retryAfterMs, null)
+
+    fun copy(code: String, text: String, retryable: Boolean, stopped: Boolean?,
+        retryAfterMs: Long?): Error = copy(code, text, retryable, stopped, retryAfterMs, stillLoggedIn)
 }
 
 /** A change of a room, in its timeline or in its log. */
@@ -1910,57 +1954,35 @@ data class EventMessage(
      */
     @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
 ) : Message {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        eventKind: String,
-        members: List<String>,
-        event: String,
-        clientId: ClientId?,
-        text: String?,
-        until: Long?,
-        seconds: Long?,
-        target: Long?,
-        role: String?,
-        accessKind: String?,
-        access: String?,
-        keep: Retention?,
-        aside: Long?,
-        apart: Boolean?,
-        annotation: String?,
-        tally: Tally?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        eventKind,
-        members,
-        event,
-        clientId,
-        text,
-        until,
-        seconds,
-        target,
-        role,
-        accessKind,
-        access,
-        keep,
-        aside,
-        apart,
-        annotation,
-        tally,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, eventKind: String, members: List<String>, event: String, clientId: ClientId?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?) : this(conversation, seq, ordinal, time, senderId, sender, type, eventKind, members,
+        event, clientId, text, until, seconds, target, role, accessKind, access, keep, null, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, eventKind: String, members: List<String>, event: String, clientId: ClientId?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?): EventMessage = copy(conversation, seq, ordinal, time, senderId, sender, type, eventKind,
+        members, event, clientId, text, until, seconds, target, role, accessKind, access, keep, aside, apart,
+        annotation, tally, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, eventKind: String, members: List<String>, event: String, clientId: ClientId?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?, aside: Long?, apart: Boolean?, annotation: String?, tally: Tally?) : this(conversation,
+        seq, ordinal, time, senderId, sender, type, eventKind, members, event, clientId, text, until, seconds,
+        target, role, accessKind, access, keep, aside, apart, annotation, tally, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, eventKind: String, members: List<String>, event: String, clientId: ClientId?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?, aside: Long?, apart: Boolean?, annotation: String?,
+        tally: Tally?): EventMessage = copy(conversation, seq, ordinal, time, senderId, sender, type, eventKind,
+        members, event, clientId, text, until, seconds, target, role, accessKind, access, keep, aside, apart,
+        annotation, tally, keepsUnread)
 }
 
 /** Retention deleted messages before their events were sent. This event passes every filter of event types. */
@@ -1990,7 +2012,17 @@ data class Exported(
     /** The scheduled messages that wait, in the order in which they are due. */
     val scheduled: List<Scheduled>? = null,
     val reminders: List<Reminder>? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, direct: Boolean, dissolved: Boolean, head: ConversationHead,
+        members: List<MemberState>, key: String?, next: String?) : this(conversation, direct, dissolved, head,
+        members, key, next, null, null, null)
+
+    fun copy(conversation: String, direct: Boolean, dissolved: Boolean, head: ConversationHead,
+        members: List<MemberState>, key: String?, next: String?): Exported = copy(conversation, direct, dissolved,
+        head, members, key, next, timers, scheduled, reminders)
+}
 
 /** A batch has up to 100 events of one conversation or user, in their order. */
 @Serializable
@@ -2226,7 +2258,26 @@ data class HookQuestionData(
     val room: RoomContext? = null,
     /** The tenant to which the sender belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(about: String, sender: String, senderId: String, conversation: String?, to: String?,
+        clientId: ClientId?, target: Long?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?) : this(about, sender, senderId, conversation, to, clientId,
+        target, text, file, location, kind, body, replyTo, mentions, forwarded, interrupted, data, sealed,
+        attachments, thread, mentionAll, expires, fallback, alert, null, null, null, null, null, null, null, null)
+
+    fun copy(about: String, sender: String, senderId: String, conversation: String?, to: String?,
+        clientId: ClientId?, target: Long?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?): HookQuestionData = copy(about, sender, senderId,
+        conversation, to, clientId, target, text, file, location, kind, body, replyTo, mentions, forwarded,
+        interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, mentionSpans, summary,
+        push, poll, alsoInRoom, people, room, tenant)
+}
 
 /** The answer of the before-send hook. */
 @Serializable
@@ -2236,7 +2287,11 @@ data class HookVerdict @JvmOverloads constructor(
     var text: String? = null,
     /** With `allow`, the text that is stored in the place of the sender's. It refuses what is no text. */
     var replace: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(allow: Boolean, text: String?): HookVerdict = copy(allow, text, replace)
+}
 
 /** Makes a device token, and the account without a password if it does not exist. */
 @Serializable
@@ -2277,7 +2332,14 @@ data class ImportBatchBody @JvmOverloads constructor(
     var dissolved: Boolean? = null,
     /** The users of no tenant among those whom the batch names. Only an unbound key gives any. */
     var outsiders: List<String>? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(fingerprint: JsonPrimitive, start: Long, room: String?, key: String?, users: List<String>?,
+        head: ConversationHeadInput?, messages: List<ImportedMessageInput>?, members: List<MemberStateInput>?,
+        bans: List<ImportedBanInput>?, last: Boolean?, dissolved: Boolean?): ImportBatchBody = copy(fingerprint,
+        start, room, key, users, head, messages, members, bans, last, dissolved, outsiders)
+}
 
 /** The progress of the import of a conversation. */
 @Serializable
@@ -2387,7 +2449,30 @@ data class ImportedMessageInput @JvmOverloads constructor(
     var continues: Long? = null,
     /** The message is not unread for its sender, even if it follows their `unread_from`. */
     @SerialName("keeps_unread") var keepsUnread: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(sender: String, time: Long, text: String?, file: FileInput?, location: LocationInput?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: SealedInput?, attachments: List<FileInput>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, reactions: List<ImportedReactionInput>?,
+        pinned: Boolean?): ImportedMessageInput = copy(sender, time, text, file, location, kind, body, replyTo,
+        mentions, forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert,
+        reactions, pinned, mentionSpans, summary, push, poll, alsoInRoom, edited, deleted, annotations, ballots,
+        pollEnded, apart, picture, remind, continues, keepsUnread)
+
+    fun copy(sender: String, time: Long, text: String?, file: FileInput?, location: LocationInput?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: SealedInput?, attachments: List<FileInput>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, reactions: List<ImportedReactionInput>?, pinned: Boolean?,
+        mentionSpans: List<MentionSpanInput>?, summary: String?, push: PushTextInput?, poll: PollInput?,
+        alsoInRoom: Boolean?, edited: Boolean?, deleted: Boolean?, annotations: List<AnnotationInput>?,
+        ballots: List<ImportedBallotInput>?, pollEnded: Boolean?, apart: Boolean?, picture: String?, remind: Long?,
+        continues: Long?): ImportedMessageInput = copy(sender, time, text, file, location, kind, body, replyTo,
+        mentions, forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert,
+        reactions, pinned, mentionSpans, summary, push, poll, alsoInRoom, edited, deleted, annotations, ballots,
+        pollEnded, apart, picture, remind, continues, keepsUnread)
+}
 
 /** A reaction from another system. It gets the time of its message. */
 @Serializable
@@ -2456,7 +2541,17 @@ data class KeyLog(
     val disappearing: Boolean? = null,
     /** The `readers` of the last commit. Only current members get it. */
     val readers: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(epoch: Long, head: Long, stale: Boolean, members: List<String>, entries: List<KeyLogEntry>,
+        more: Boolean, disappearing: Boolean?) : this(epoch, head, stale, members, entries, more, disappearing,
+        null)
+
+    fun copy(epoch: Long, head: Long, stale: Boolean, members: List<String>, entries: List<KeyLogEntry>,
+        more: Boolean, disappearing: Boolean?): KeyLog = copy(epoch, head, stale, members, entries, more,
+        disappearing, readers)
+}
 
 /** One commit in the key log of a conversation. */
 @Serializable
@@ -2550,7 +2645,14 @@ data class LockData(
     val people: List<Profile>? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, until: JsonPrimitive, people: List<Profile>?) : this(user, until, people, null)
+
+    fun copy(user: String, until: JsonPrimitive, people: List<Profile>?): LockData = copy(user, until, people,
+        tenant)
+}
 
 /** Logs in, and returns the token for all other requests. */
 @Serializable
@@ -2594,7 +2696,13 @@ data class LossData(
     val room: RoomContext? = null,
     /** The tenant to which it belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, from: Long, to: Long) : this(conversation, from, to, null, null)
+
+    fun copy(conversation: String, from: Long, to: Long): LossData = copy(conversation, from, to, room, tenant)
+}
 
 /** The outcome of a message to several users. */
 @Serializable
@@ -2617,23 +2725,13 @@ data class MailingResult(
     /** The refusal in English words. */
     val reason: String? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        to: String,
-        conversation: String?,
-        seq: Long?,
-        time: Long?,
-        repeated: Boolean?,
-        code: String?,
-    ) : this(
-        to,
-        conversation,
-        seq,
-        time,
-        repeated,
-        code,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(to: String, conversation: String?, seq: Long?, time: Long?, repeated: Boolean?,
+        code: String?) : this(to, conversation, seq, time, repeated, code, null)
+
+    fun copy(to: String, conversation: String?, seq: Long?, time: Long?, repeated: Boolean?,
+        code: String?): MailingResult = copy(to, conversation, seq, time, repeated, code, reason)
 }
 
 /** Makes a link into a room; only this answer has its code. */
@@ -2682,7 +2780,17 @@ data class Member(
     @SerialName("app_role") val appRole: String? = null,
     /** The member does not belong to the room's tenant. */
     val outsider: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(userId: String, name: String, delivered: Long, read: Long, role: String, mutedUntil: JsonPrimitive,
+        since: Long?, until: Long?, reason: String?, data: JsonObject?) : this(userId, name, delivered, read, role,
+        mutedUntil, since, until, reason, data, null, null)
+
+    fun copy(userId: String, name: String, delivered: Long, read: Long, role: String, mutedUntil: JsonPrimitive,
+        since: Long?, until: Long?, reason: String?, data: JsonObject?): Member = copy(userId, name, delivered,
+        read, role, mutedUntil, since, until, reason, data, appRole, outsider)
+}
 
 /** Users were added to a room. */
 @Serializable
@@ -2825,7 +2933,18 @@ data class MemberState(
     @SerialName("app_role") val appRole: String? = null,
     /** The member does not belong to the room's tenant. */
     val outsider: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, role: String?, stays: List<Stay>?, unreadFrom: Long?, hidden: List<Long>?,
+        mutedUntil: JsonPrimitive?, data: JsonObject?, disappearing: Long?) : this(user, role, stays, unreadFrom,
+        hidden, mutedUntil, data, disappearing, null, null, null, null, null, null)
+
+    fun copy(user: String, role: String?, stays: List<Stay>?, unreadFrom: Long?, hidden: List<Long>?,
+        mutedUntil: JsonPrimitive?, data: JsonObject?, disappearing: Long?): MemberState = copy(user, role, stays,
+        unreadFrom, hidden, mutedUntil, data, disappearing, unlisted, removed, senior, newcomerSince, appRole,
+        outsider)
+}
 
 /**
  * A current or past member, as it is imported or exported. By default a member sees and has read all
@@ -2858,7 +2977,14 @@ data class MemberStateInput @JvmOverloads constructor(
     @SerialName("app_role") var appRole: String? = null,
     /** The member does not belong to the room's tenant. */
     var outsider: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(user: String, role: String?, stays: List<StayInput>?, unreadFrom: Long?, hidden: List<Long>?,
+        mutedUntil: JsonPrimitive?, data: JsonObject?, disappearing: Long?): MemberStateInput = copy(user, role,
+        stays, unreadFrom, hidden, mutedUntil, data, disappearing, unlisted, removed, senior, newcomerSince,
+        appRole, outsider)
+}
 
 /** A ban was lifted. */
 @Serializable
@@ -2913,7 +3039,23 @@ data class MembersPage(
     val type: String? = null,
     /** The permissions that the asker has here now, as in the room's `can`. */
     val permissions: List<String>? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(members: List<Member>, total: Long, access: String, quiet: Boolean, announcement: String,
+        keep: Retention, creator: String, offeredTo: String, inviters: String, slow: Long, newcomers: Long,
+        history: String?, managed: Boolean?, people: List<Profile>?, sealed: Boolean?, sealable: Boolean?,
+        membersMentionAll: Boolean?, disappearing: Long?, next: String?) : this(members, total, access, quiet,
+        announcement, keep, creator, offeredTo, inviters, slow, newcomers, history, managed, people, sealed,
+        sealable, membersMentionAll, disappearing, next, null, null)
+
+    fun copy(members: List<Member>, total: Long, access: String, quiet: Boolean, announcement: String,
+        keep: Retention, creator: String, offeredTo: String, inviters: String, slow: Long, newcomers: Long,
+        history: String?, managed: Boolean?, people: List<Profile>?, sealed: Boolean?, sealable: Boolean?,
+        membersMentionAll: Boolean?, disappearing: Long?, next: String?): MembersPage = copy(members, total, access,
+        quiet, announcement, keep, creator, offeredTo, inviters, slow, newcomers, history, managed, people, sealed,
+        sealable, membersMentionAll, disappearing, next, type, permissions)
+}
 
 /**
  * The place of a mention in a text. It covers the @ and the name as it was when the text was written.
@@ -3059,87 +3201,51 @@ data class MessageData(
      */
     @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        conversationKind: String,
-        clientId: ClientId?,
-        to: String?,
-        held: Boolean?,
-        people: List<Profile>?,
-        room: RoomContext?,
-        text: String?,
-        file: File?,
-        location: Location?,
-        kind: String?,
-        body: String?,
-        replyTo: Long?,
-        mentions: List<String>?,
-        forwarded: String?,
-        interrupted: Boolean?,
-        data: JsonObject?,
-        sealed: Boolean?,
-        attachments: List<File>?,
-        thread: Long?,
-        mentionAll: Boolean?,
-        expires: Long?,
-        fallback: Long?,
-        alert: String?,
-        aside: Long?,
-        apart: Boolean?,
-        tenant: String?,
-        mentionSpans: List<MentionSpan>?,
-        summary: String?,
-        push: PushText?,
-        poll: Poll?,
-        alsoInRoom: Boolean?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        conversationKind,
-        clientId,
-        to,
-        held,
-        people,
-        room,
-        text,
-        file,
-        location,
-        kind,
-        body,
-        replyTo,
-        mentions,
-        forwarded,
-        interrupted,
-        data,
-        sealed,
-        attachments,
-        thread,
-        mentionAll,
-        expires,
-        fallback,
-        alert,
-        aside,
-        apart,
-        tenant,
-        mentionSpans,
-        summary,
-        push,
-        poll,
-        alsoInRoom,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?) : this(conversation, seq, ordinal, time, senderId, sender,
+        type, conversationKind, clientId, to, held, people, room, text, file, location, kind, body, replyTo,
+        mentions, forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert,
+        null, null, null, null, null, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?): MessageData = copy(conversation, seq, ordinal, time,
+        senderId, sender, type, conversationKind, clientId, to, held, people, room, text, file, location, kind,
+        body, replyTo, mentions, forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires,
+        fallback, alert, aside, apart, tenant, mentionSpans, summary, push, poll, alsoInRoom, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, aside: Long?, apart: Boolean?, tenant: String?,
+        mentionSpans: List<MentionSpan>?, summary: String?, push: PushText?, poll: Poll?,
+        alsoInRoom: Boolean?) : this(conversation, seq, ordinal, time, senderId, sender, type, conversationKind,
+        clientId, to, held, people, room, text, file, location, kind, body, replyTo, mentions, forwarded,
+        interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, aside, apart, tenant,
+        mentionSpans, summary, push, poll, alsoInRoom, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?, kind: String?,
+        body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?, interrupted: Boolean?,
+        data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?, mentionAll: Boolean?,
+        expires: Long?, fallback: Long?, alert: String?, aside: Long?, apart: Boolean?, tenant: String?,
+        mentionSpans: List<MentionSpan>?, summary: String?, push: PushText?, poll: Poll?,
+        alsoInRoom: Boolean?): MessageData = copy(conversation, seq, ordinal, time, senderId, sender, type,
+        conversationKind, clientId, to, held, people, room, text, file, location, kind, body, replyTo, mentions,
+        forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, aside,
+        apart, tenant, mentionSpans, summary, push, poll, alsoInRoom, keepsUnread)
 }
 
 /** A message was edited. */
@@ -3213,7 +3319,17 @@ data class Notice(
     @SerialName("sender_app_id") val senderAppId: String? = null,
     /** The app's key of the room, if the request asked for `app_ids`. */
     @SerialName("room_key") val roomKey: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(time: Long, userId: String, user: String, conversation: String, kind: String, title: String,
+        sender: String, seq: Long, unread: Long, mentions: Long, mentioned: Boolean) : this(time, userId, user,
+        conversation, kind, title, sender, seq, unread, mentions, mentioned, null, null, null)
+
+    fun copy(time: Long, userId: String, user: String, conversation: String, kind: String, title: String,
+        sender: String, seq: Long, unread: Long, mentions: Long, mentioned: Boolean): Notice = copy(time, userId,
+        user, conversation, kind, title, sender, seq, unread, mentions, mentioned, userAppId, senderAppId, roomKey)
+}
 
 /** The fields that identify a notice. In JSON a client may send the whole notice back. */
 @Serializable
@@ -3268,7 +3384,13 @@ data class PeoplePage(
     val people: List<Profile>,
     /** A search in a directory may have further hits. More letters or words find them. */
     val incomplete: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(people: List<Profile>) : this(people, null)
+
+    fun copy(people: List<Profile>): PeoplePage = copy(people, incomplete)
+}
 
 /** A part of a growing message. */
 @Serializable
@@ -3388,7 +3510,17 @@ data class Profile(
     @SerialName("avatar_url") val avatarUrl: String? = null,
     /** The rights that the user has. Only one's own profile shows them. */
     val can: List<String>? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(userId: String, name: String, displayName: String, avatar: String, service: Boolean, id: String?,
+        data: JsonObject?, avatarUrl: String?) : this(userId, name, displayName, avatar, service, id, data,
+        avatarUrl, null)
+
+    fun copy(userId: String, name: String, displayName: String, avatar: String, service: Boolean, id: String?,
+        data: JsonObject?, avatarUrl: String?): Profile = copy(userId, name, displayName, avatar, service, id, data,
+        avatarUrl, can)
+}
 
 /** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
 @Serializable
@@ -3540,7 +3672,14 @@ data class PutRoomBody @JvmOverloads constructor(
     var sealed: Boolean? = null,
     /** The name of the room's type. Only backends give one. */
     var type: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(title: String, members: List<String>?, access: String?, live: Boolean?, history: String?,
+        data: JsonObject?, tags: List<String>?, directory: String?, unlessBlocked: Boolean?,
+        sealable: Boolean?): PutRoomBody = copy(title, members, access, live, history, data, tags, directory,
+        unlessBlocked, sealable, sealed, type)
+}
 
 /** Creates or replaces a room type. */
 @Serializable
@@ -3601,7 +3740,13 @@ data class PutUserBody @JvmOverloads constructor(
     @SerialName("locked_until") var lockedUntil: JsonPrimitive? = null,
     /** The name of the user's profile of rights, or an empty text for the default one. */
     var rights: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(displayName: String?, avatar: String?, locked: Boolean?, confined: Boolean?, directory: String?,
+        data: JsonObject?): PutUserBody = copy(displayName, avatar, locked, confined, directory, data, lockedUntil,
+        rights)
+}
 
 /**
  * The time of each day in which notifications make no sound. An object without fields means that the user
@@ -3660,7 +3805,13 @@ data class Reactor(
     val with: List<String>,
     /** The positions of the options for which the user has voted. */
     val chosen: List<Long>? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(userId: String, user: String, with: List<String>) : this(userId, user, with, null)
+
+    fun copy(userId: String, user: String, with: List<String>): Reactor = copy(userId, user, with, chosen)
+}
 
 /** The members who have received and read a message, apart from its sender. */
 @Serializable
@@ -3739,53 +3890,34 @@ data class RecallData(
      */
     @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        conversationKind: String,
-        target: Long,
-        clientId: ClientId?,
-        to: String?,
-        held: Boolean?,
-        people: List<Profile>?,
-        room: RoomContext?,
-        change: String?,
-        why: String?,
-        thread: Long?,
-        expired: Boolean?,
-        aside: Long?,
-        apart: Boolean?,
-        tenant: String?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        conversationKind,
-        target,
-        clientId,
-        to,
-        held,
-        people,
-        room,
-        change,
-        why,
-        thread,
-        expired,
-        aside,
-        apart,
-        tenant,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, change: String?, why: String?, thread: Long?,
+        expired: Boolean?) : this(conversation, seq, ordinal, time, senderId, sender, type, conversationKind,
+        target, clientId, to, held, people, room, change, why, thread, expired, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, change: String?, why: String?, thread: Long?,
+        expired: Boolean?): RecallData = copy(conversation, seq, ordinal, time, senderId, sender, type,
+        conversationKind, target, clientId, to, held, people, room, change, why, thread, expired, aside, apart,
+        tenant, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, change: String?, why: String?, thread: Long?, expired: Boolean?,
+        aside: Long?, apart: Boolean?, tenant: String?) : this(conversation, seq, ordinal, time, senderId, sender,
+        type, conversationKind, target, clientId, to, held, people, room, change, why, thread, expired, aside,
+        apart, tenant, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, clientId: ClientId?, to: String?, held: Boolean?,
+        people: List<Profile>?, room: RoomContext?, change: String?, why: String?, thread: Long?, expired: Boolean?,
+        aside: Long?, apart: Boolean?, tenant: String?): RecallData = copy(conversation, seq, ordinal, time,
+        senderId, sender, type, conversationKind, target, clientId, to, held, people, room, change, why, thread,
+        expired, aside, apart, tenant, keepsUnread)
 }
 
 /** A receipt says how far a member has received and read a conversation. */
@@ -3835,7 +3967,13 @@ data class RegistrationData(
     val people: List<Profile>? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, by: String, people: List<Profile>?) : this(user, by, people, null)
+
+    fun copy(user: String, by: String, people: List<Profile>?): RegistrationData = copy(user, by, people, tenant)
+}
 
 /** A reminder that has not fired yet. */
 @Serializable
@@ -4079,99 +4217,57 @@ data class RevisionData(
      */
     @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        conversationKind: String,
-        target: Long,
-        change: String,
-        clientId: ClientId?,
-        to: String?,
-        held: Boolean?,
-        people: List<Profile>?,
-        room: RoomContext?,
-        text: String?,
-        file: File?,
-        location: Location?,
-        kind: String?,
-        body: String?,
-        replyTo: Long?,
-        mentions: List<String>?,
-        forwarded: String?,
-        interrupted: Boolean?,
-        data: JsonObject?,
-        sealed: Boolean?,
-        attachments: List<File>?,
-        thread: Long?,
-        mentionAll: Boolean?,
-        expires: Long?,
-        fallback: Long?,
-        alert: String?,
-        reaction: String?,
-        count: Long?,
-        message: Long?,
-        aside: Long?,
-        apart: Boolean?,
-        tenant: String?,
-        mentionSpans: List<MentionSpan>?,
-        summary: String?,
-        push: PushText?,
-        poll: Poll?,
-        alsoInRoom: Boolean?,
-        keepsFile: Boolean?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        conversationKind,
-        target,
-        change,
-        clientId,
-        to,
-        held,
-        people,
-        room,
-        text,
-        file,
-        location,
-        kind,
-        body,
-        replyTo,
-        mentions,
-        forwarded,
-        interrupted,
-        data,
-        sealed,
-        attachments,
-        thread,
-        mentionAll,
-        expires,
-        fallback,
-        alert,
-        reaction,
-        count,
-        message,
-        aside,
-        apart,
-        tenant,
-        mentionSpans,
-        summary,
-        push,
-        poll,
-        alsoInRoom,
-        keepsFile,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, change: String, clientId: ClientId?, to: String?,
+        held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?,
+        kind: String?, body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?,
+        interrupted: Boolean?, data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?,
+        mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?, count: Long?,
+        message: Long?) : this(conversation, seq, ordinal, time, senderId, sender, type, conversationKind, target,
+        change, clientId, to, held, people, room, text, file, location, kind, body, replyTo, mentions, forwarded,
+        interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, reaction, count,
+        message, null, null, null, null, null, null, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, change: String, clientId: ClientId?, to: String?,
+        held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?,
+        kind: String?, body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?,
+        interrupted: Boolean?, data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?,
+        mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?, count: Long?,
+        message: Long?): RevisionData = copy(conversation, seq, ordinal, time, senderId, sender, type,
+        conversationKind, target, change, clientId, to, held, people, room, text, file, location, kind, body,
+        replyTo, mentions, forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback,
+        alert, reaction, count, message, aside, apart, tenant, mentionSpans, summary, push, poll, alsoInRoom,
+        keepsFile, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, change: String, clientId: ClientId?, to: String?,
+        held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?,
+        kind: String?, body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?,
+        interrupted: Boolean?, data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?,
+        mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?, count: Long?,
+        message: Long?, aside: Long?, apart: Boolean?, tenant: String?, mentionSpans: List<MentionSpan>?,
+        summary: String?, push: PushText?, poll: Poll?, alsoInRoom: Boolean?,
+        keepsFile: Boolean?) : this(conversation, seq, ordinal, time, senderId, sender, type, conversationKind,
+        target, change, clientId, to, held, people, room, text, file, location, kind, body, replyTo, mentions,
+        forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback, alert, reaction,
+        count, message, aside, apart, tenant, mentionSpans, summary, push, poll, alsoInRoom, keepsFile, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, target: Long, change: String, clientId: ClientId?, to: String?,
+        held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?, file: File?, location: Location?,
+        kind: String?, body: String?, replyTo: Long?, mentions: List<String>?, forwarded: String?,
+        interrupted: Boolean?, data: JsonObject?, sealed: Boolean?, attachments: List<File>?, thread: Long?,
+        mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?, count: Long?,
+        message: Long?, aside: Long?, apart: Boolean?, tenant: String?, mentionSpans: List<MentionSpan>?,
+        summary: String?, push: PushText?, poll: Poll?, alsoInRoom: Boolean?,
+        keepsFile: Boolean?): RevisionData = copy(conversation, seq, ordinal, time, senderId, sender, type,
+        conversationKind, target, change, clientId, to, held, people, room, text, file, location, kind, body,
+        replyTo, mentions, forwarded, interrupted, data, sealed, attachments, thread, mentionAll, expires, fallback,
+        alert, reaction, count, message, aside, apart, tenant, mentionSpans, summary, push, poll, alsoInRoom,
+        keepsFile, keepsUnread)
 }
 
 /** A change of an earlier message. */
@@ -4274,87 +4370,51 @@ data class RevisionMessage(
      */
     @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
 ) : Message {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        target: Long,
-        change: String,
-        clientId: ClientId?,
-        text: String?,
-        file: File?,
-        location: Location?,
-        kind: String?,
-        body: String?,
-        replyTo: Long?,
-        mentions: List<String>?,
-        forwarded: String?,
-        interrupted: Boolean?,
-        data: JsonObject?,
-        sealed: Sealed?,
-        attachments: List<File>?,
-        thread: Long?,
-        mentionAll: Boolean?,
-        expires: Long?,
-        fallback: Long?,
-        alert: String?,
-        reaction: String?,
-        count: Long?,
-        message: Long?,
-        aside: Long?,
-        apart: Boolean?,
-        mentionSpans: List<MentionSpan>?,
-        summary: String?,
-        push: PushText?,
-        poll: Poll?,
-        alsoInRoom: Boolean?,
-        keepsFile: Boolean?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        target,
-        change,
-        clientId,
-        text,
-        file,
-        location,
-        kind,
-        body,
-        replyTo,
-        mentions,
-        forwarded,
-        interrupted,
-        data,
-        sealed,
-        attachments,
-        thread,
-        mentionAll,
-        expires,
-        fallback,
-        alert,
-        reaction,
-        count,
-        message,
-        aside,
-        apart,
-        mentionSpans,
-        summary,
-        push,
-        poll,
-        alsoInRoom,
-        keepsFile,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, target: Long, change: String, clientId: ClientId?, text: String?, file: File?,
+        location: Location?, kind: String?, body: String?, replyTo: Long?, mentions: List<String>?,
+        forwarded: String?, interrupted: Boolean?, data: JsonObject?, sealed: Sealed?, attachments: List<File>?,
+        thread: Long?, mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?,
+        count: Long?, message: Long?) : this(conversation, seq, ordinal, time, senderId, sender, type, target,
+        change, clientId, text, file, location, kind, body, replyTo, mentions, forwarded, interrupted, data, sealed,
+        attachments, thread, mentionAll, expires, fallback, alert, reaction, count, message, null, null, null, null,
+        null, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, target: Long, change: String, clientId: ClientId?, text: String?, file: File?,
+        location: Location?, kind: String?, body: String?, replyTo: Long?, mentions: List<String>?,
+        forwarded: String?, interrupted: Boolean?, data: JsonObject?, sealed: Sealed?, attachments: List<File>?,
+        thread: Long?, mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?,
+        count: Long?, message: Long?): RevisionMessage = copy(conversation, seq, ordinal, time, senderId, sender,
+        type, target, change, clientId, text, file, location, kind, body, replyTo, mentions, forwarded, interrupted,
+        data, sealed, attachments, thread, mentionAll, expires, fallback, alert, reaction, count, message, aside,
+        apart, mentionSpans, summary, push, poll, alsoInRoom, keepsFile, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, target: Long, change: String, clientId: ClientId?, text: String?, file: File?,
+        location: Location?, kind: String?, body: String?, replyTo: Long?, mentions: List<String>?,
+        forwarded: String?, interrupted: Boolean?, data: JsonObject?, sealed: Sealed?, attachments: List<File>?,
+        thread: Long?, mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?,
+        count: Long?, message: Long?, aside: Long?, apart: Boolean?, mentionSpans: List<MentionSpan>?,
+        summary: String?, push: PushText?, poll: Poll?, alsoInRoom: Boolean?,
+        keepsFile: Boolean?) : this(conversation, seq, ordinal, time, senderId, sender, type, target, change,
+        clientId, text, file, location, kind, body, replyTo, mentions, forwarded, interrupted, data, sealed,
+        attachments, thread, mentionAll, expires, fallback, alert, reaction, count, message, aside, apart,
+        mentionSpans, summary, push, poll, alsoInRoom, keepsFile, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, target: Long, change: String, clientId: ClientId?, text: String?, file: File?,
+        location: Location?, kind: String?, body: String?, replyTo: Long?, mentions: List<String>?,
+        forwarded: String?, interrupted: Boolean?, data: JsonObject?, sealed: Sealed?, attachments: List<File>?,
+        thread: Long?, mentionAll: Boolean?, expires: Long?, fallback: Long?, alert: String?, reaction: String?,
+        count: Long?, message: Long?, aside: Long?, apart: Boolean?, mentionSpans: List<MentionSpan>?,
+        summary: String?, push: PushText?, poll: Poll?, alsoInRoom: Boolean?,
+        keepsFile: Boolean?): RevisionMessage = copy(conversation, seq, ordinal, time, senderId, sender, type,
+        target, change, clientId, text, file, location, kind, body, replyTo, mentions, forwarded, interrupted, data,
+        sealed, attachments, thread, mentionAll, expires, fallback, alert, reaction, count, message, aside, apart,
+        mentionSpans, summary, push, poll, alsoInRoom, keepsFile, keepsUnread)
 }
 
 /** A named set of the rights in which its users differ from the usual. */
@@ -4416,7 +4476,21 @@ data class Room(
     @SerialName("threads_apart") val threadsApart: Boolean? = null,
     /** The address at which the node serves the picture. */
     @SerialName("picture_url") val pictureUrl: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
+        managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
+        data: JsonObject?, sealed: Boolean?, sealable: Boolean?) : this(room, title, created, access, live,
+        dissolved, managed, history, key, tags, directory, data, sealed, sealable, null, null, null, null, null,
+        null, null, null)
+
+    fun copy(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
+        managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
+        data: JsonObject?, sealed: Boolean?, sealable: Boolean?): Room = copy(room, title, created, access, live,
+        dissolved, managed, history, key, tags, directory, data, sealed, sealable, tenant, type, can, announcement,
+        picture, active, threadsApart, pictureUrl)
+}
 
 /** A setting of a room has changed. `event_kind` says which. */
 @Serializable
@@ -4439,7 +4513,13 @@ data class RoomContext(
     val key: String? = null,
     val data: JsonObject? = null,
     val type: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(tags: List<String>, key: String?, data: JsonObject?) : this(tags, key, data, null)
+
+    fun copy(tags: List<String>, key: String?, data: JsonObject?): RoomContext = copy(tags, key, data, type)
+}
 
 /** A room was created. */
 @Serializable
@@ -4537,69 +4617,41 @@ data class RoomData(
      */
     @SerialName("keeps_unread") val keepsUnread: Boolean? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        conversationKind: String,
-        eventKind: String,
-        members: List<String>,
-        event: String,
-        clientId: ClientId?,
-        to: String?,
-        held: Boolean?,
-        people: List<Profile>?,
-        room: RoomContext?,
-        text: String?,
-        until: Long?,
-        seconds: Long?,
-        target: Long?,
-        role: String?,
-        accessKind: String?,
-        access: String?,
-        keep: Retention?,
-        aside: Long?,
-        apart: Boolean?,
-        tenant: String?,
-        annotation: String?,
-        tally: Tally?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        conversationKind,
-        eventKind,
-        members,
-        event,
-        clientId,
-        to,
-        held,
-        people,
-        room,
-        text,
-        until,
-        seconds,
-        target,
-        role,
-        accessKind,
-        access,
-        keep,
-        aside,
-        apart,
-        tenant,
-        annotation,
-        tally,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, eventKind: String, members: List<String>, event: String,
+        clientId: ClientId?, to: String?, held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?) : this(conversation, seq, ordinal, time, senderId, sender, type, conversationKind,
+        eventKind, members, event, clientId, to, held, people, room, text, until, seconds, target, role, accessKind,
+        access, keep, null, null, null, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, eventKind: String, members: List<String>, event: String,
+        clientId: ClientId?, to: String?, held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?): RoomData = copy(conversation, seq, ordinal, time, senderId, sender, type,
+        conversationKind, eventKind, members, event, clientId, to, held, people, room, text, until, seconds, target,
+        role, accessKind, access, keep, aside, apart, tenant, annotation, tally, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, eventKind: String, members: List<String>, event: String,
+        clientId: ClientId?, to: String?, held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?, aside: Long?, apart: Boolean?, tenant: String?, annotation: String?,
+        tally: Tally?) : this(conversation, seq, ordinal, time, senderId, sender, type, conversationKind, eventKind,
+        members, event, clientId, to, held, people, room, text, until, seconds, target, role, accessKind, access,
+        keep, aside, apart, tenant, annotation, tally, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, conversationKind: String, eventKind: String, members: List<String>, event: String,
+        clientId: ClientId?, to: String?, held: Boolean?, people: List<Profile>?, room: RoomContext?, text: String?,
+        until: Long?, seconds: Long?, target: Long?, role: String?, accessKind: String?, access: String?,
+        keep: Retention?, aside: Long?, apart: Boolean?, tenant: String?, annotation: String?,
+        tally: Tally?): RoomData = copy(conversation, seq, ordinal, time, senderId, sender, type, conversationKind,
+        eventKind, members, event, clientId, to, held, people, room, text, until, seconds, target, role, accessKind,
+        access, keep, aside, apart, tenant, annotation, tally, keepsUnread)
 }
 
 /** A room was dissolved. */
@@ -4676,7 +4728,25 @@ data class RoomLogData(
     val annotation: String? = null,
     /** In a `data_changed` event, the new state of the poll `target`. */
     val tally: Tally? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, time: Long, senderId: String, sender: String, type: String,
+        conversationKind: String, eventKind: String, members: List<String>, event: String, seq: Long?,
+        ordinal: Long?, clientId: ClientId?, to: String?, held: Boolean?, people: List<Profile>?,
+        room: RoomContext?, text: String?, until: Long?, seconds: Long?, target: Long?, role: String?,
+        accessKind: String?, access: String?, keep: Retention?) : this(conversation, time, senderId, sender, type,
+        conversationKind, eventKind, members, event, seq, ordinal, clientId, to, held, people, room, text, until,
+        seconds, target, role, accessKind, access, keep, null, null, null)
+
+    fun copy(conversation: String, time: Long, senderId: String, sender: String, type: String,
+        conversationKind: String, eventKind: String, members: List<String>, event: String, seq: Long?,
+        ordinal: Long?, clientId: ClientId?, to: String?, held: Boolean?, people: List<Profile>?,
+        room: RoomContext?, text: String?, until: Long?, seconds: Long?, target: Long?, role: String?,
+        accessKind: String?, access: String?, keep: Retention?): RoomLogData = copy(conversation, time, senderId,
+        sender, type, conversationKind, eventKind, members, event, seq, ordinal, clientId, to, held, people, room,
+        text, until, seconds, target, role, accessKind, access, keep, tenant, annotation, tally)
+}
 
 /** One page of the log of a room, newest first. */
 @Serializable
@@ -4715,7 +4785,13 @@ data class RoomsPage(
     val next: String? = null,
     /** A search in a directory may have further hits. More letters or words find them. */
     val incomplete: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(rooms: List<Room>, next: String?) : this(rooms, next, null)
+
+    fun copy(rooms: List<Room>, next: String?): RoomsPage = copy(rooms, next, incomplete)
+}
 
 @Serializable
 data class RosterEntryInput @JvmOverloads constructor(
@@ -4878,7 +4954,12 @@ data class SearchMessagesBody @JvmOverloads constructor(
     var sender: String? = null,
     /** See [FileFilter]. */
     var files: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(text: String, before: Long?, limit: Long?, prefix: Boolean?): SearchMessagesBody = copy(text, before,
+        limit, prefix, sender, files)
+}
 
 /** Sends a message, and answers once it is durable. */
 @Serializable
@@ -4933,7 +5014,24 @@ data class SendMessageBody @JvmOverloads constructor(
      * writing marks the whole conversation as read. It needs the feature `exact_list`.
      */
     @SerialName("unseen_from") var unseenFrom: Long? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(text: String?, file: FileInput?, location: LocationInput?, kind: String?, body: String?,
+        sealed: SealedInput?, replyTo: Long?, mentions: List<String>?, forwarded: String?, data: JsonObject?,
+        attachments: List<FileInput>?, thread: Long?, mentionAll: Boolean?,
+        alert: String?): SendMessageBody = copy(text, file, location, kind, body, sealed, replyTo, mentions,
+        forwarded, data, attachments, thread, mentionAll, alert, mentionSpans, summary, push, poll, alsoInRoom,
+        unseenFrom)
+
+    fun copy(text: String?, file: FileInput?, location: LocationInput?, kind: String?, body: String?,
+        sealed: SealedInput?, replyTo: Long?, mentions: List<String>?, forwarded: String?, data: JsonObject?,
+        attachments: List<FileInput>?, thread: Long?, mentionAll: Boolean?, alert: String?,
+        mentionSpans: List<MentionSpanInput>?, summary: String?, push: PushTextInput?, poll: PollInput?,
+        alsoInRoom: Boolean?): SendMessageBody = copy(text, file, location, kind, body, sealed, replyTo, mentions,
+        forwarded, data, attachments, thread, mentionAll, alert, mentionSpans, summary, push, poll, alsoInRoom,
+        unseenFrom)
+}
 
 /** Sends a small event to the members who are online, without storing it. */
 @Serializable
@@ -4985,7 +5083,14 @@ data class SendToManyBody @JvmOverloads constructor(
     var summary: String? = null,
     var push: PushTextInput? = null,
     var poll: PollInput? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(to: List<String>, text: String?, file: FileInput?, location: LocationInput?, kind: String?,
+        body: String?, mentions: List<String>?, forwarded: String?, data: JsonObject?,
+        attachments: List<FileInput>?, alert: String?): SendToManyBody = copy(to, text, file, location, kind, body,
+        mentions, forwarded, data, attachments, alert, mentionSpans, summary, push, poll)
+}
 
 /** The message or change is now durable. */
 @Serializable
@@ -5003,7 +5108,15 @@ data class Sent(
     val expires: Long? = null,
     /** A word list or the before-send hook has changed the text. The history has the stored one. */
     val rewritten: Boolean? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, time: Long, repeated: Boolean?,
+        expires: Long?) : this(conversation, seq, time, repeated, expires, null)
+
+    fun copy(conversation: String, seq: Long, time: Long, repeated: Boolean?,
+        expires: Long?): Sent = copy(conversation, seq, time, repeated, expires, rewritten)
+}
 
 /** A frame from a node has exactly one answer or push. */
 @Serializable
@@ -5126,7 +5239,50 @@ data class ServerFrame(
     @SerialName("unread_threads") val unreadThreads: UnreadThreadsPage? = null,
     @SerialName("active_rooms") val activeRooms: ActiveRooms? = null,
     val delivery: Delivery? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
+        session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
+        members: MembersPage?, conversation: Conversation?, receipt: Receipt?, closing: Closing?, ping: JsonObject?,
+        pong: JsonObject?, versions: VersionsPage?, hidden: Hidden?, typing: Typing?, fileState: FileState?,
+        filePiece: FilePiece?, contact: Contact?, contacts: ContactsPage?, presence: Presence?,
+        presences: PresenceList?, presenceForgotten: JsonObject?, readers: ReadersPage?, live: Message?,
+        dropped: Dropped?, devices: DeviceList?, profile: Profile?, onlineTimes: OnlineTimes?, found: Found?,
+        notices: NoticesPage?, proof: Proof?, accounts: AccountsPage?, rooms: RoomsPage?, privacy: Privacy?,
+        invitation: Invitation?, invitations: InvitationsPage?, links: LinkList?, roomLog: RoomLogPage?,
+        logged: Message?, deviceAdded: Device?, reports: ReportList?, grown: Grown?, piece: Piece?,
+        resolved: Resolved?, room: Room?, user: User?, token: ShortToken?, people: PeoplePage?, imported: Imported?,
+        exported: Exported?, batches: BatchesPage?, keys: KeysPage?, keyLog: KeyLog?, reactions: ReactionsPage?,
+        threads: ThreadsPage?, thread: Thread?, push: PushState?) : this(id, message, sent, done, error, welcome,
+        session, conversations, history, change, members, conversation, receipt, closing, ping, pong, versions,
+        hidden, typing, fileState, filePiece, contact, contacts, presence, presences, presenceForgotten, readers,
+        live, dropped, devices, profile, onlineTimes, found, notices, proof, accounts, rooms, privacy, invitation,
+        invitations, links, roomLog, logged, deviceAdded, reports, grown, piece, resolved, room, user, token,
+        people, imported, exported, batches, keys, keyLog, reactions, threads, thread, push, null, null, null, null,
+        null, null, null, null, null, null, null, null, null, null, null, null)
+
+    fun copy(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
+        session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
+        members: MembersPage?, conversation: Conversation?, receipt: Receipt?, closing: Closing?, ping: JsonObject?,
+        pong: JsonObject?, versions: VersionsPage?, hidden: Hidden?, typing: Typing?, fileState: FileState?,
+        filePiece: FilePiece?, contact: Contact?, contacts: ContactsPage?, presence: Presence?,
+        presences: PresenceList?, presenceForgotten: JsonObject?, readers: ReadersPage?, live: Message?,
+        dropped: Dropped?, devices: DeviceList?, profile: Profile?, onlineTimes: OnlineTimes?, found: Found?,
+        notices: NoticesPage?, proof: Proof?, accounts: AccountsPage?, rooms: RoomsPage?, privacy: Privacy?,
+        invitation: Invitation?, invitations: InvitationsPage?, links: LinkList?, roomLog: RoomLogPage?,
+        logged: Message?, deviceAdded: Device?, reports: ReportList?, grown: Grown?, piece: Piece?,
+        resolved: Resolved?, room: Room?, user: User?, token: ShortToken?, people: PeoplePage?, imported: Imported?,
+        exported: Exported?, batches: BatchesPage?, keys: KeysPage?, keyLog: KeyLog?, reactions: ReactionsPage?,
+        threads: ThreadsPage?, thread: Thread?, push: PushState?): ServerFrame = copy(id, message, sent, done,
+        error, welcome, session, conversations, history, change, members, conversation, receipt, closing, ping,
+        pong, versions, hidden, typing, fileState, filePiece, contact, contacts, presence, presences,
+        presenceForgotten, readers, live, dropped, devices, profile, onlineTimes, found, notices, proof, accounts,
+        rooms, privacy, invitation, invitations, links, roomLog, logged, deviceAdded, reports, grown, piece,
+        resolved, room, user, token, people, imported, exported, batches, keys, keyLog, reactions, threads, thread,
+        push, vault, tenant, tenants, rights, words, cases, reportCase, can, tally, signal, scheduled,
+        scheduledPage, foundAll, unreadThreads, activeRooms, delivery)
+}
 
 /** The device is now logged in. */
 @Serializable
@@ -5152,24 +5308,13 @@ data class Session(
      */
     @SerialName("device_created") val deviceCreated: Long? = null,
 ) {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        userId: String,
-        device: String,
-        time: Long,
-        token: String?,
-        ticketKey: String?,
-        name: String?,
-    ) : this(
-        userId,
-        device,
-        time,
-        token,
-        ticketKey,
-        name,
-        null,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(userId: String, device: String, time: Long, token: String?, ticketKey: String?,
+        name: String?) : this(userId, device, time, token, ticketKey, name, null, null)
+
+    fun copy(userId: String, device: String, time: Long, token: String?, ticketKey: String?,
+        name: String?): Session = copy(userId, device, time, token, ticketKey, name, accountCreated, deviceCreated)
 }
 
 /** Makes new messages disappear after a time; in a direct chat, only your own. */
@@ -5479,39 +5624,27 @@ data class TombstoneMessage(
      */
     @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
 ) : Message {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        type: String,
-        why: String,
-        clientId: ClientId?,
-        expired: Boolean?,
-        replies: Long?,
-        lastReply: Long?,
-        aside: Long?,
-        apart: Boolean?,
-    ) : this(
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        type,
-        why,
-        clientId,
-        expired,
-        replies,
-        lastReply,
-        aside,
-        apart,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, why: String, clientId: ClientId?, expired: Boolean?, replies: Long?,
+        lastReply: Long?) : this(conversation, seq, ordinal, time, senderId, sender, type, why, clientId, expired,
+        replies, lastReply, null, null, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, why: String, clientId: ClientId?, expired: Boolean?, replies: Long?,
+        lastReply: Long?): TombstoneMessage = copy(conversation, seq, ordinal, time, senderId, sender, type, why,
+        clientId, expired, replies, lastReply, aside, apart, keepsUnread)
+
+    constructor(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, why: String, clientId: ClientId?, expired: Boolean?, replies: Long?, lastReply: Long?,
+        aside: Long?, apart: Boolean?) : this(conversation, seq, ordinal, time, senderId, sender, type, why,
+        clientId, expired, replies, lastReply, aside, apart, null)
+
+    fun copy(conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String, sender: String,
+        type: String, why: String, clientId: ClientId?, expired: Boolean?, replies: Long?, lastReply: Long?,
+        aside: Long?, apart: Boolean?): TombstoneMessage = copy(conversation, seq, ordinal, time, senderId, sender,
+        type, why, clientId, expired, replies, lastReply, aside, apart, keepsUnread)
 }
 
 /** A role and all of its permissions. */
@@ -5582,31 +5715,23 @@ data class UnknownMessage(
      */
     @SerialName("keeps_unread") override val keepsUnread: Boolean? = null,
 ) : Message {
-    /** The constructor of the last release, for Java. */
-    constructor(
-        type: String,
-        conversation: String,
-        seq: Long,
-        ordinal: Long,
-        time: Long,
-        senderId: String,
-        sender: String,
-        clientId: ClientId?,
-        aside: Long?,
-        apart: Boolean?,
-    ) : this(
-        type,
-        conversation,
-        seq,
-        ordinal,
-        time,
-        senderId,
-        sender,
-        clientId,
-        aside,
-        apart,
-        null,
-    )
+    // The signatures of earlier releases, for Java.
+
+    constructor(type: String, conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String,
+        sender: String, clientId: ClientId?) : this(type, conversation, seq, ordinal, time, senderId, sender,
+        clientId, null, null, null)
+
+    fun copy(type: String, conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String,
+        sender: String, clientId: ClientId?): UnknownMessage = copy(type, conversation, seq, ordinal, time,
+        senderId, sender, clientId, aside, apart, keepsUnread)
+
+    constructor(type: String, conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String,
+        sender: String, clientId: ClientId?, aside: Long?, apart: Boolean?) : this(type, conversation, seq, ordinal,
+        time, senderId, sender, clientId, aside, apart, null)
+
+    fun copy(type: String, conversation: String, seq: Long, ordinal: Long, time: Long, senderId: String,
+        sender: String, clientId: ClientId?, aside: Long?, apart: Boolean?): UnknownMessage = copy(type,
+        conversation, seq, ordinal, time, senderId, sender, clientId, aside, apart, keepsUnread)
 }
 
 /** Threads with unread replies. Those of the most recently active conversation come first. */
@@ -5655,7 +5780,17 @@ data class User(
     val rights: String? = null,
     /** The address at which the node serves the picture that the user has uploaded. */
     @SerialName("avatar_url") val avatarUrl: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?) : this(name, displayName, avatar, locked, id,
+        repeated, confined, directory, data, null, null, null)
+
+    fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?): User = copy(name, displayName, avatar, locked,
+        id, repeated, confined, directory, data, tenant, rights, avatarUrl)
+}
 
 /**
  * A user was offline when a message was written. This event is meant for push services, and does not need
@@ -5691,7 +5826,13 @@ data class UserData(
     val people: List<Profile>? = null,
     /** The tenant to which the user belongs, if any. */
     val tenant: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(user: String, people: List<Profile>?) : this(user, people, null)
+
+    fun copy(user: String, people: List<Profile>?): UserData = copy(user, people, tenant)
+}
 
 /** An account was closed. */
 @Serializable
@@ -5720,7 +5861,15 @@ data class UserKeys(
      * stays when that device is logged out.
      */
     val history: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(userId: String, name: String, identity: String, keys: List<String>,
+        packages: List<String>) : this(userId, name, identity, keys, packages, null)
+
+    fun copy(userId: String, name: String, identity: String, keys: List<String>,
+        packages: List<String>): UserKeys = copy(userId, name, identity, keys, packages, history)
+}
 
 /** An account was locked. */
 @Serializable
@@ -5866,7 +6015,19 @@ data class Welcome(
      * of zero before the first restore.
      */
     val incarnation: String? = null,
-)
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(version: Long, agent: String, maxFrameBytes: Long, maxTextBytes: Long, creditSends: Long,
+        creditBytes: Long, pingSeconds: Long, nodes: List<String>, home: String, features: List<String>,
+        deployment: String) : this(version, agent, maxFrameBytes, maxTextBytes, creditSends, creditBytes,
+        pingSeconds, nodes, home, features, deployment, null)
+
+    fun copy(version: Long, agent: String, maxFrameBytes: Long, maxTextBytes: Long, creditSends: Long,
+        creditBytes: Long, pingSeconds: Long, nodes: List<String>, home: String, features: List<String>,
+        deployment: String): Welcome = copy(version, agent, maxFrameBytes, maxTextBytes, creditSends, creditBytes,
+        pingSeconds, nodes, home, features, deployment, incarnation)
+}
 
 /** A word list. */
 @Serializable

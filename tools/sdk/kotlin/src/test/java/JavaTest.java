@@ -23,6 +23,7 @@ import parley.chat.model.ErrorCode;
 import parley.chat.model.ImportAccountBody;
 import parley.chat.model.PollInput;
 import parley.chat.model.SendMessageBody;
+import parley.chat.model.Sent;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JavaTest {
@@ -110,6 +111,12 @@ class JavaTest {
       assertFalse(chat.retryAsync(key).join());
       assertEquals(3, chat.sendAsync(to, "third").join().getSeq());
     }
+  }
+
+  @Test
+  void theSignaturesOfEarlierReleasesRemain() {
+    Sent sent = new Sent("room", 1, 2, null, null); // Release 0.4.0 has added `rewritten`.
+    assertEquals(new Sent("room", 3, 2, null, null, null), sent.copy("room", 3, 2, null, null));
   }
 
   private static SendMessageBody text(String text) {
