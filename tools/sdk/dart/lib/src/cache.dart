@@ -55,9 +55,9 @@ class Cache extends Live {
   /// Returns the last seq of a conversation that the list or a window may have shown.
   int headOf(String id) => max(list[id]?.head ?? 0, _all[id]?.extent.head ?? 0);
 
-  /// Returns the own entries that are on their way into the cache, by conversation.
+  /// Returns the own entries that are on their way into the list, by conversation.
   Map<String, List<Entry>> pending() {
-    final found = <String, List<Entry>>{};
+    final found = list.answered.map((id, x) => MapEntry(id, [x]));
     for (final x in _all.values.expand((x) => x.extent.answered).followedBy(_outbox.all)) {
       if (!x.isRefused && !x.isFolded) (found[x.conversation] ??= []).add(x);
     }
@@ -114,6 +114,11 @@ class Cache extends Live {
     if (frame.hidden case final x?) _all[x.conversation]?.hide(x.seqs);
     if (frame.sent case final x?) of(x.conversation).reach(x.seq);
     if (frame.change case final x?) _all[x.room]?.reach(x.seq);
+  }
+
+  void receiveAnswered(Entry entry, Sent sent) {
+    list.receiveAnswered(entry, sent.seq);
+    of(sent.conversation).receiveAnswered(entry, sent.seq);
   }
 
   /// Returns a pager at the message [at], which must be started and stopped.

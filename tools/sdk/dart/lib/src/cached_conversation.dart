@@ -226,6 +226,10 @@ class CachedConversation {
         reader.doubtPins();
       case EventMessage(eventKind: EventKind.pastShared || EventKind.historyClosed):
         invalidate(); // The user sees other earlier messages now.
+      case TombstoneMessage(why: TombstoneWhy.hidden) when tail.records.containsKey(record.seq):
+        invalidate(); // It may be a reply, which its root counts.
+      case TombstoneMessage() when !tail.records.containsKey(record.seq - 1):
+        reader.outdate(record.seq); // Only the ordinal before it would tell whether it was an edit.
       default:
     }
   }

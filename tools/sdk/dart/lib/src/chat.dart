@@ -43,7 +43,7 @@ final class Chat {
     _uploads = Uploads(store.uploadFolder, _tasks);
     _outbox = Outbox(_session, _rows, _sealed, _uploads, (entry, sent) {
       _inbox.fill(sent);
-      if (_cache.isStarted) _cache.of(sent.conversation).receiveAnswered(entry, sent.seq);
+      if (_cache.isStarted) _cache.receiveAnswered(entry, sent);
     });
     _marks = ReadMarks(_session, _rows)..start();
     _pushToken = PushToken(_session, _rows)..start();

@@ -1,4 +1,5 @@
 import 'cache.dart';
+import 'entry.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart';
 import 'list_rows.dart';
@@ -16,6 +17,9 @@ class ConversationList extends Live {
 
   /// The list has caught up on this connection.
   var isCurrent = false;
+
+  /// The last own message of each conversation that the node has stored and the row does not have yet.
+  final answered = <String, Entry>{};
 
   final Rows _stored;
   final Cache _cache;
@@ -38,14 +42,23 @@ class ConversationList extends Live {
 
   void doubt() => _changes.raise();
 
+  void receiveAnswered(Entry entry, int seq) {
+    if (entry.unsent.request == 'send' && seq > (_rows[entry.conversation]?.head ?? 0))
+      answered[entry.conversation] = entry;
+  }
+
   void expire() {
+    answered.removeWhere((_, x) => session.hasPassed(x.sent?.expires));
     for (final x in _rows.values.where((x) => session.hasPassed(x.last?.expiry)).toList()) {
       _put(x.showing(null));
       if (!session.isExact) doubt();
     }
   }
 
-  void clear() => _rows.clear();
+  void clear() {
+    _rows.clear();
+    answered.clear();
+  }
 
   @override
   void receive(ServerFrame frame) {
@@ -144,11 +157,13 @@ class ConversationList extends Live {
   }
 
   void _put(Conversation row) {
+    if (row.head >= (answered[row.conversation]?.sent?.seq ?? 0)) answered.remove(row.conversation);
     if (_rows[row.conversation] != row) _stored.put(RowKeys.row + row.conversation, _rows[row.conversation] = row);
   }
 
   void _remove(String id) {
     _rows.remove(id);
+    answered.remove(id);
     _stored.delete(RowKeys.row + id);
     _cache.remove(id);
   }

@@ -158,7 +158,7 @@ class HistoryReader {
   Future<void> _readAgain(int seq) async {
     final (before, found) = (_outdatings, Timeline(seq, seq));
     if (await _ask({'from': seq, 'to': seq}, found, folded: _known(seq)?.apart != true) == null) return;
-    for (final x in _conversation.timelines) x.change(seq, (old) => found.records[seq] ?? old);
+    for (final x in _conversation.timelines) x.replace(seq, found.records[seq]);
     if (_outdatings == before) extent.outdated.remove(seq);
   }
 

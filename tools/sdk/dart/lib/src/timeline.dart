@@ -47,6 +47,12 @@ class Timeline {
     if (records[seq] case final x?) records[x.seq] = how(x);
   }
 
+  /// Takes a message that was read again. A tombstone that folded history lacks was an edit or a reaction.
+  void replace(int seq, Message? fresh) {
+    if (fresh != null) return change(seq, (_) => fresh);
+    if (records[seq] case TombstoneMessage(apart: != true)) records.remove(seq);
+  }
+
   void expire(bool Function(int?) hasPassed) {
     for (final x in records.values.where((x) => hasPassed(x.expiry)).toList()) records[x.seq] = x.erased(expired: true);
   }

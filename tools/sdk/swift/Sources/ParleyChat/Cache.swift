@@ -39,10 +39,12 @@ final class Cache: Live {
     /// Returns the last seq of a conversation that the list or a window may have shown.
     func head(of id: String) -> Int { max(list[id]?.head ?? 0, all[id]?.extent.head ?? 0) }
 
-    /// Returns the own entries that are on their way into the cache, by conversation.
+    /// Returns the own entries that are on their way into the list, by conversation.
     func pending() -> [String: [Entry]] {
-        let entries = (all.values.flatMap { $0.extent.answered } + outbox.entries)
-        return Dictionary(grouping: entries.filter { !$0.isRefused && !$0.isFolded }) { $0.conversation }
+        let uncached = (all.values.flatMap { $0.extent.answered } + outbox.entries).filter {
+            !$0.isRefused && !$0.isFolded
+        }
+        return Dictionary(grouping: Array(list.answered.values) + uncached) { $0.conversation }
     }
 
     func read(_ row: Conversation, upTo seq: Int) -> Conversation {
@@ -83,6 +85,11 @@ final class Cache: Live {
         if let x = frame.hidden { all[x.conversation]?.hide(x.seqs) }
         if let x = frame.sent { of(x.conversation).reach(x.seq) }
         if let x = frame.change { all[x.room]?.reach(x.seq) }
+    }
+
+    func receiveAnswered(_ entry: Entry, _ sent: Sent) {
+        list.receiveAnswered(entry, sent.seq)
+        of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 
     /// Gives a pager the records of a conversation, from the message `at` on.

@@ -206,6 +206,12 @@ final class CachedConversation {
         for timeline in ends { timeline.append(record) }
         // These events change which earlier messages the user sees.
         if kind == .pastShared || kind == .historyClosed { invalidate() }
+        guard let why = record.tombstone?.why, tail[record.seq] != nil else { return }
+        if why == .hidden {
+            invalidate()  // It may be a reply, which its root counts.
+        } else if tail[record.seq - 1] == nil {
+            reader.outdate(record.seq)  // Only the ordinal before it would tell whether it was an edit.
+        }
     }
 
     /// Jumps over unknown records, which may have changed all that came before.

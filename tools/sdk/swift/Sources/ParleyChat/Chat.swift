@@ -167,7 +167,7 @@ public final class Chat: Listener {
         outbox.deleteUnusedCopies()
         outbox.onStored = { [weak self] entry, sent in
             self?.inbox.fill(sent)
-            self?.cache.of(sent.conversation).receiveAnswered(entry, sent.seq)
+            self?.cache.receiveAnswered(entry, sent)
         }
         session.resume = { [weak inbox] in inbox?.resume() ?? [] }
         session.listeners = [sealed, inbox, outbox, self]

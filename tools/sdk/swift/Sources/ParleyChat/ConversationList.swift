@@ -6,6 +6,8 @@ final class ConversationList: Live {
     private(set) var all: [String: Conversation] { didSet { version += 1 } }
     /// Rises with each change of a row.
     private(set) var version = 0
+    /// The last own message of each conversation that the node has stored and the row does not have yet.
+    private(set) var answered: [String: Entry] = [:]
     /// The list has caught up on this connection.
     private(set) var isCurrent = false
 
@@ -32,14 +34,20 @@ final class ConversationList: Live {
 
     func doubt() { changes.raise() }
 
+    func receiveAnswered(_ entry: Entry, _ seq: Int) {
+        let id = entry.conversation
+        if entry.unsent.request == "send" && seq > all[id]?.head ?? 0 { answered[id] = entry }
+    }
+
     func expire() {
+        answered = answered.filter { !session.hasPassed($1.sent?.expires) }
         for row in all.values where session.hasPassed(row.last?.expiry) {
             put(row.showing(nil))
             if !session.isExact { doubt() }
         }
     }
 
-    func clear() { all = [:] }
+    func clear() { (all, answered) = ([:], [:]) }
 
     func receive(_ frame: ServerFrame) {
         if frame.session != nil { isCurrent = false }
@@ -135,13 +143,14 @@ final class ConversationList: Live {
     }
 
     private func put(_ row: Conversation) {
+        if row.head >= answered[row.conversation]?.sent?.seq ?? 0 { answered[row.conversation] = nil }
         if all[row.conversation] == row { return }
         all[row.conversation] = row
         stored.put(Key.cachedRow + row.conversation, row)
     }
 
     private func remove(_ id: String) {
-        all[id] = nil
+        (all[id], answered[id]) = (nil, nil)
         stored.delete(Key.cachedRow + id)
         cache?.remove(id)
     }

@@ -155,7 +155,7 @@ final class HistoryReader {
     private func readAgain(_ seq: Int) async throws {
         let (before, found) = (outdatings, Timeline(from: seq, head: seq))
         guard try await ask(["from": seq, "to": seq], found, folded: known(seq)?.apart != true) != nil else { return }
-        for timeline in conversation.timelines { timeline.change(seq) { found[seq] ?? $0 } }
+        for timeline in conversation.timelines { timeline.replace(seq, found[seq]) }
         if outdatings == before { extent.outdated.remove(seq) }
     }
 

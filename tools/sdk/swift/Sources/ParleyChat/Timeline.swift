@@ -51,6 +51,12 @@ final class Timeline {
         if let seq, let i = index(of: seq) { records[i] = how(records[i]) }
     }
 
+    /// Takes a message that was read again. A tombstone that folded history lacks was an edit or a reaction.
+    func replace(_ seq: Int, _ fresh: Message?) {
+        if let fresh { return change(seq) { _ in fresh } }
+        remove { $0.seq == seq && $0.tombstone != nil && $0.apart != true }
+    }
+
     func remove(where isGone: (Message) -> Bool) { records.removeAll(where: isGone) }
 
     func expire(at now: Int) {

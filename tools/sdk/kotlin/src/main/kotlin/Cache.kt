@@ -4,6 +4,7 @@ import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.launch
 import parley.chat.model.Conversation
+import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 
 /**
@@ -41,9 +42,12 @@ internal class Cache(
     /** Returns the last seq of a conversation that the list or a window may have shown. */
     fun headOf(id: String) = maxOf(list[id]?.head ?: 0, all[id]?.extent?.head ?: 0)
 
-    /** Returns the own entries that are on their way into the cache, by conversation. */
-    fun pending(): Map<String, List<Entry>> = (all.values.flatMap { it.extent.answered } + outbox.all)
-        .filter { it.unsent.refusal == null && !it.isFolded }.groupBy { it.conversation }
+    /** Returns the own entries that are on their way into the list, by conversation. */
+    fun pending(): Map<String, List<Entry>> {
+        val uncached = (all.values.flatMap { it.extent.answered } + outbox.all)
+            .filter { it.unsent.refusal == null && !it.isFolded }
+        return (list.answered.values + uncached).groupBy { it.conversation }
+    }
 
     fun readUpTo(row: Conversation, seq: Long) =
         if (seq <= row.read) row else row.readUpTo(seq, of(row.conversation).tail, session.me.user)
@@ -87,6 +91,11 @@ internal class Cache(
         frame.hidden?.let { all[it.conversation]?.hide(it.seqs) }
         frame.sent?.run { of(conversation).reach(seq) }
         frame.change?.run { all[room]?.reach(seq) }
+    }
+
+    fun receiveAnswered(entry: Entry, sent: Sent) {
+        list.receiveAnswered(entry, sent.seq)
+        of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 
     /** Keeps a pager at the message [at] current while [show] runs. */

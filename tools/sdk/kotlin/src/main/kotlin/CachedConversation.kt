@@ -8,6 +8,7 @@ import parley.chat.model.Message
 import parley.chat.model.RevisionKind
 import parley.chat.model.RevisionMessage
 import parley.chat.model.Tally
+import parley.chat.model.TombstoneMessage
 import parley.chat.model.TombstoneWhy
 import java.util.TreeMap
 
@@ -223,6 +224,12 @@ internal class CachedConversation(
         everywhere { it.fold(record, user) }
         ends().forEach { it.append(record) }
         if (record is EventMessage && record.eventKind in visibilityEvents) invalidate()
+        if (record !is TombstoneMessage || record.seq !in tail.records) return
+        if (record.why == TombstoneWhy.HIDDEN) {
+            invalidate() // It may be a reply, which its root counts.
+        } else if (record.seq - 1 !in tail.records) {
+            reader.outdate(record.seq) // Only the ordinal before it would tell whether it was an edit.
+        }
     }
 
     /** Jumps over unknown records, which may have changed all that came before. */

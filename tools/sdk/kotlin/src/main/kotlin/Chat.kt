@@ -64,7 +64,7 @@ class Chat private constructor(
     private val uploads = Uploads(store.uploadFolder) { Backend(http.copy(url = session.address.toHttpUrl())) }
     private val outbox: Outbox = Outbox(session, rows, tasks, sealed, uploads) { entry, sent ->
         inbox.fill(sent)
-        if (screens.isCaching) cache.of(sent.conversation).receiveAnswered(entry, sent.seq)
+        if (screens.isCaching) cache.receiveAnswered(entry, sent)
     }
     private val marks = ReadMarks(session, rows)
     private val pushToken = PushToken(session, rows)

@@ -28,6 +28,9 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
     val isKnown get() = cursor != null
     val all: Map<String, Conversation> get() = rows
 
+    /** The last own message of each conversation that the node has stored and the row does not have yet. */
+    val answered = HashMap<String, Entry>()
+
     /** The list has caught up on this connection. */
     var isCurrent = false
         private set
@@ -37,12 +40,23 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
 
     fun doubt() = changes.raise()
 
-    fun expire() = rows.values.filter { session.hasPassed(it.last?.expiry) }.forEach {
-        put(it.showing(null))
-        if (!session.isExact) doubt()
+    fun receiveAnswered(entry: Entry, seq: Long) {
+        val id = entry.conversation
+        if (entry.unsent.request == "send" && seq > (rows[id]?.head ?: 0)) answered[id] = entry
     }
 
-    fun clear() = rows.clear()
+    fun expire() {
+        answered.values.removeAll { session.hasPassed(it.sent?.expires) }
+        for (row in rows.values.filter { session.hasPassed(it.last?.expiry) }) {
+            put(row.showing(null))
+            if (!session.isExact) doubt()
+        }
+    }
+
+    fun clear() {
+        rows.clear()
+        answered.clear()
+    }
 
     override fun receive(frame: ServerFrame) {
         if (frame.session != null) isCurrent = false
@@ -136,12 +150,14 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
     }
 
     private fun put(row: Conversation) {
+        if (row.head >= (answered[row.conversation]?.sent?.seq ?: 0)) answered -= row.conversation
         if (rows.put(row.conversation, row) == row) return
         stored.put(CACHED_ROW + row.conversation, Conversation.serializer(), row)
     }
 
     private fun remove(id: String) {
         rows -= id
+        answered -= id
         stored.delete(CACHED_ROW + id)
         cache.remove(id)
     }

@@ -139,7 +139,7 @@ internal class HistoryReader(private val session: Session, private val conversat
         val before = outdatings
         val found = Timeline(seq, seq)
         ask(mapOf("from" to seq, "to" to seq), found, folded = known(seq)?.apart != true) ?: return
-        found.records[seq]?.let { fresh -> conversation.timelines().forEach { it.change(seq) { fresh } } }
+        conversation.timelines().forEach { it.replace(seq, found.records[seq]) }
         if (outdatings == before) extent.outdated -= seq
     }
 

@@ -42,6 +42,12 @@ internal class Timeline(var from: Long, var head: Long, val thread: Long? = null
         records[seq ?: return]?.let { records[seq] = how(it) }
     }
 
+    /** Takes a message that was read again. A tombstone that folded history lacks was an edit or a reaction. */
+    fun replace(seq: Long, fresh: Message?) {
+        if (fresh != null) return change(seq) { fresh }
+        if (records[seq].let { it is TombstoneMessage && it.apart != true }) records -= seq
+    }
+
     fun expire(hasPassed: (Long?) -> Boolean) =
         records.replaceAll { _, x -> if (hasPassed(x.expiry)) x.erased(expired = true) else x }
 
