@@ -36,6 +36,7 @@ public final class Chat: Listener {
             throw ParleyError.malformed("the node's URL must begin with https:// or http://, unlike \(url)")
         }
         try require("cacheSize", options.cacheSize, atLeast: 0)
+        try require("maxBacklog", options.maxBacklog, atLeast: 0)
         let tasks = Tasks()
         let rows: Rows
         do {
@@ -166,7 +167,7 @@ public final class Chat: Listener {
         outbox.deleteUnusedCopies()
         outbox.onStored = { [weak self] entry, sent in
             self?.inbox.fill(sent)
-            self?.cache.of(sent.conversation).receiveAnswered(entry, sent.seq)
+            self?.cache.receiveAnswered(entry, sent)
         }
         session.resume = { [weak inbox] in inbox?.resume() ?? [] }
         session.listeners = [sealed, inbox, outbox, self]
