@@ -59,6 +59,8 @@ export class Cache {
     this.messages.add(message);
     if (outdated)
       this.markOutdated(id, [outdated]);
+    if (message.type === "tombstone" && !message.expired) // It may stand for a reply that counts, or for an edit.
+      this.markOutdated(id);
     if (message.type === "event" && message.event_kind === "pinned")
       this.#change(id, details => details && void this.#readPins(id).catch(ignore));
   }

@@ -31,8 +31,11 @@ export class ConversationList {
   update({ ...row }: ListRow): void {
     const id = row.conversation;
     const mark = this.#session.identity.marks?.[id];
-    for (const field of ["data", "member_data", "preview", "revised", "revised_seqs"] as const)
-      delete row[field];
+    delete row.data;
+    delete row.member_data;
+    delete row.preview;
+    delete row.revised;
+    delete row.revised_seqs;
     this.doubtful.delete(id);
     this.#recent.forEach(x => x.conversation === id && x.seq > row.head && (row = this.#withRecord(row, x)));
     if (row.head < (this.rows.get(id)?.head ?? 0) && !row.last_seq)

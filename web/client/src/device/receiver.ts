@@ -61,10 +61,10 @@ export class Receiver {
   /** The conversation goes up to `head`. What is missing up to there is read from history, unless it `skips`. */
   reach(id: string, head: number, skips?: boolean): void {
     const incoming = this.#of(id);
-    const isSkipped = skips && head > incoming.held;
+    skips &&= head > incoming.held;
     incoming.reach(head);
-    this.#handOver(id, isSkipped ? incoming.fill([], head) : []);
-    if (isSkipped)
+    this.#handOver(id, incoming.fill([], skips ? head : 0));
+    if (skips)
       this.#owner.skipped(id, head);
   }
 

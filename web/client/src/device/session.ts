@@ -208,14 +208,15 @@ export class Session {
       this.update({
         token: value.token ?? given ?? token, lent, accountCreated: account_created, deviceCreated: device_created,
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
-        since: since || value.time, ...since && isNew ? { behind: true } : {},
+        since: since || value.time, behind: this.identity.behind || !!(since && isNew),
       });
       this.#failures = 0;
       this.#hadWrongToken = false;
       this.#credentials = this.options.anew = undefined;
       this.online = this.#connection;
-      const { resets } = this.identity;
-      this.#owner.state({ name: "online", text: "online", url, resets, ...this.options.sealing && { seals: true } });
+      this.#owner.state({
+        name: "online", text: "online", url, resets: this.identity.resets, ...this.options.sealing && { seals: true },
+      });
     } else if (member === "closing" || (member === "error" && !this.online)) {
       if (member === "closing" && value.elsewhere[0]) {
         this.#learn(value.elsewhere);
