@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 
 import { becomes } from "../../../web/test/wait.js";
 import type { Client } from "../client.js";
-import { expire, numbered, write, type Scenario } from "../scenario.js";
+import { createRoom, expire, numbered, write, type Scenario } from "../scenario.js";
 
 const textsIn = async (ada: Client, to: string) => (await ada.view(to)).flatMap(x => x.text || []);
 
@@ -62,6 +62,17 @@ export const views: Scenario[] = [{
     await becomes(counts, [1]);
     await bob.http("DELETE", `${messages}/1`);
     await becomes(counts, [0]);
+  },
+}, {
+  rule: "V2", claim: "the list counts no mention from a blocked user", needs: "cache",
+  async run({ ada, bob }) {
+    const counts = async () => (await ada.call("list", {})).conversations.map(x => [x.unread, x.mentions]);
+    const room = await createRoom(bob, [ada]);
+    await ada.user.http("POST", `contacts/@${bob.name}/block`, {});
+    await write(bob, room, "hello");
+    await becomes(counts, [[1, 0]]);
+    await bob.http("POST", `conversations/${room}/messages`, { text: "look", mentions: [ada.name] });
+    await becomes(counts, [[2, 0]]);
   },
 }, {
   rule: "V3", claim: "the list shows the last message, also the user's own", needs: "views",

@@ -35,8 +35,8 @@ export class Chat extends ChatCore {
           throw error;
       });
     const { conversations, next }: ListPage = answer || {
-      conversations: (await this.loadList()).filter(x => which !== (x.hidden ? "shown" : "hidden"))
-        .filter(x => passes(x, options))
+      conversations: (await this.loadList())
+        .filter(x => which !== (x.hidden ? "shown" : "hidden") && passes(x, options))
         .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
     };
     if (answer && options.with?.includes("data"))

@@ -11,10 +11,11 @@ import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
 import { includesUpTo, removeReplaced } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
-import { beginsStay, namesIn, outdatedBy } from "../wire/messages.js";
+import { beginsStay, changesPast, namesIn, outdatedBy } from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
 import type {
-  ConversationInfo, Fields, Gone, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo, Said,
+  ConversationInfo, Fields, Gone, Happened, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo,
+  Said,
 } from "../wire/types.js";
 import type { ConversationList } from "./conversation_list.js";
 import type { Receiver } from "./receiver.js";
@@ -61,7 +62,7 @@ export class Cache {
       this.markOutdated(id, [outdated]);
     if (message.type === "tombstone" && !message.expired) // It may stand for a reply that counts, or for an edit.
       this.markOutdated(id);
-    if (message.type === "event" && message.event_kind === "pinned")
+    if ((message as Happened).event_kind === "pinned" || changesPast(message, this.#session.identity.user!))
       this.#change(id, details => details && void this.#readPins(id).catch(ignore));
   }
 
@@ -105,7 +106,7 @@ export class Cache {
 
   /** Takes a change of a row of the list. Without `row` it was removed. */
   setRow(id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined): void {
-    void this.#writer.write(["list", id, row?.last_seq ? { ...row, last: undefined } : row]);
+    void this.#writer.write(["list", id, row]);
     if (before?.kind === "direct" && before.title !== row?.title) // The account is gone.
       this.people.doubtful([before.title]).forEach(name => this.people.forget(name));
     if (!row || (row.last_seq && !before?.last_seq)) {
@@ -176,17 +177,17 @@ export class Cache {
   }
 
   /**
-   * A page renews the messages that are cached, and adds others only where that leaves no gap. It adds nothing from
-   * before the user's stay, so the cache stays right when a room stops sharing that.
+   * A page renews the messages that are cached, and adds others only where that leaves no gap. It adds no message
+   * from before the user's stay, so the cache stays right when a room stops sharing that.
    */
   #takePage({ conversation, from = 0, to, back, thread, pinned, folded }: Requests["history"],
-    { messages, more, head, first: retained = 0 }: HistoryPage, asOf: number): void {
+    { messages, more, head }: HistoryPage, asOf: number): void {
     const user = this.#session.identity.user!;
     const id = conversationId(user, conversation);
     const row = this.#list.rows.get(id);
     if (row?.last_seq || !(folded || pinned))
       return;
-    const least = Math.max(retained, row?.first_seq ?? 0, messages.filter(x => beginsStay(x, user)).at(-1)?.seq ?? 0);
+    const least = Math.max(row?.first_seq ?? 0, messages.filter(x => beginsStay(x, user)).at(-1)?.seq ?? 0);
     const first = (back && more && messages[0]?.seq) || from;
     const last = ((pinned ? back || !more : back && to) ? to || head : messages.at(-1)?.seq) ?? to ?? 0;
     this.messages.change(id, (records, pins) => {
@@ -204,7 +205,7 @@ export class Cache {
         else if (known || (adds && (pinned || !this.#receiver.isComing(x))))
           all.set(x.seq, x);
       }
-      all.forEach(x => x.seq < least && all.delete(x.seq));
+      records.forEach(x => x.seq < least && records.delete(x.seq));
     });
   }
 

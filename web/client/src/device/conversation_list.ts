@@ -120,13 +120,18 @@ export class ConversationList {
       row.read = x.seq;
     if (x.type === "message" && isFromOther && x.seq > row.read) {
       ++row.unread;
-      row.mentions += +!!(x.mention_all || x.mentions?.includes(user!));
+      if (x.mention_all || x.mentions?.includes(user!)) {
+        ++row.mentions;
+        this.doubtful.add(x.conversation); // The user's privacy settings and blocks decide whether it counts.
+      }
     }
     return row;
   }
 
   #set(row: ConversationInfo): void {
     const before = this.rows.get(row.conversation);
+    if (row.last_seq) // The node would not report that it was erased.
+      row.last = undefined;
     this.rows.set(row.conversation, row);
     this.#onChange(row.conversation, row, before);
   }

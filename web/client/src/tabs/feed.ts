@@ -39,7 +39,7 @@ export class Feed {
       onPage("pagehide", () => this.#save(), closed);
       closed.addEventListener("abort", () => this.#save());
     });
-    tabs.on("skipped", event => void loaded.then(() => this.#advance(...event)));
+    tabs.on("skipped", event => this.#advance(...event));
     tabs.on("message", event => void loaded.then(() => this.#add(event)));
   }
 
