@@ -380,10 +380,12 @@ void inbox::on(const tenant_news& x) {
   auto is_own = state_.tenant() == x.what.tenant;
   if (what == announce || what == go_on)
     return system().tenant.take(x);
-  if (is_own && state_.tenant_policy.why_closed() != ec::none)
-    disconnect(state_.devices_online(), ec::locked);
+  auto is_deleted = state_.tenant_policy.state() == wire::tenant_state::deleting;
+  if (is_own
+      && state_.tenant_policy.why_closed() != ec::none) // At `revoked` devices drop their cache.
+    disconnect(state_.devices_online(), is_deleted ? ec::revoked : ec::locked);
   if (what == end_user && is_own) {
-    if (state_.tenant_policy.state() == wire::tenant_state::deleting)
+    if (is_deleted)
       end_.begin(x);
     return;
   }

@@ -78,7 +78,8 @@ class Deletion(Tenants):
                          "deleting")
         self.refused("locked", self.key, f"PUT {self.path}", {"suspended": False})
         self.refused("locked", self.doomed, "PUT users/id:late", {})
-        for connection in connections:
+        self.assertEqual(connections[0].end(), "revoked")  # A device then drops its cache.
+        for connection in connections[1:]:
             connection.end()
         self.wait_until_deleted(self.doomed.tenant)
         for token in (school.ada.token, bound):
