@@ -21,14 +21,15 @@ async function queueAboutLostMessage({ ada, bob }: Stage): Promise<Call<object>[
   return calls;
 }
 
-/** Another message of ada takes the lost one's seq, before her device returns. */
-async function hitsNothing({ ada }: Stage, calls: Call<object>[], tablet: User, bob: User, ...earlier: string[]) {
+/** Another message of ada takes the lost one's seq, before her device returns. `texts` are all that the chat gets. */
+async function hitsNothing({ ada }: Stage, calls: Call<object>[], tablet: User, bob: User,
+  texts = ["from the tablet", "plain"]) {
   await write(tablet, bob, "from the tablet");
   await ada.goOnline();
-  await eventually(async () => assert.ok((await bob.textsWith(ada)).includes("plain")));
-  assert.deepEqual(await bob.textsWith(ada), [...earlier, "from the tablet", "plain"]);
   for (const call of calls) // The C++ library has only the node's codes.
     await assert.rejects(call.done, { code: /^(restored|unknown_message)$/ });
+  await ada.send(bob, "last");
+  assert.deepEqual(await bob.textsWith(ada), [...texts, "last"]);
 }
 
 export const restores: Scenario[] = [{
@@ -137,7 +138,9 @@ export const restores: Scenario[] = [{
       proxy.port = other.port;
       const [newAda, newBob] = await Promise.all([User.create(other, ada.name), User.create(other, bob.name)]);
       await write(newBob, ada, "new");
-      await hitsNothing(stage, waiting, newAda, newBob, "new");
+      // A person's text must not reach whoever is in the new conversation. A bot's is sent, as after a restore.
+      await hitsNothing(stage, waiting, newAda, newBob,
+        ["new", "from the tablet", ...ada.has("cache") ? [] : ["plain"]]);
       await ada.gets("old", "new", "from the tablet");
     } finally {
       await other.remove();

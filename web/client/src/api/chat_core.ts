@@ -170,7 +170,10 @@ export class ChatCore extends Emitter<Events> {
     tabs.on("info", info => this.conversation(info.conversation).update(info));
     tabs.on("revised", id => this.conversation(id).views().forEach(view => view.renew()));
     tabs.on("skipped", ([id]) => this.conversation(id).views().forEach(view => view.reset()));
-    tabs.on("missed", () => this.emit("outdated", false));
+    tabs.on("missed", () => {
+      void this.loadList();
+      this.emit("outdated", false);
+    });
     tabs.on("dropped", isLoggedOut => {
       if (isLoggedOut)
         return this.#forget();
@@ -380,9 +383,9 @@ export class ChatCore extends Emitter<Events> {
   }
 
   #endAsLoggedOut(): Promise<void> {
-    this.profiles.clear();
     this.outbox.entries.clear();
     this.outbox.queues.clear();
+    this.#forget();
     const ended = this.end({ code: "logged_out", text: "logged out" });
     this.#feed.clear();
     return ended;
@@ -421,7 +424,6 @@ export class ChatCore extends Emitter<Events> {
         this.#onReset(state.resets);
       void this.outbox.load();
       void this.#feed.load();
-      void this.loadList();
       this.#patience = undefined;
       this.renewed.clear();
       this.#reconnected();

@@ -10,7 +10,7 @@ import { Emitter } from "../util/emitter.js";
 import type { ParleyError } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import {
-  atTime, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread, revised,
+  atTime, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread,
 } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type {
@@ -19,6 +19,7 @@ import type {
 import type { ChatServices } from "./contract.js";
 import { Permissions } from "./permissions.js";
 import { RoomData } from "./room_data.js";
+import { withEntry, type Shown } from "./timeline.js";
 import { View, type ViewOptions } from "./view.js";
 
 interface ConversationEvents<Self> {
@@ -93,8 +94,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   get latest(): Message | undefined {
     const entry = this.#waiting;
     return entry ? messageOf(entry, { sender: this.chat.user, sender_id: this.chat.userId })
-      : this.entries().reduce((last, { fields, refused }) => last && fields.change && !fields.reaction && !refused
-        ? revised(last, { ...fields, seq: Infinity } as Revision) : last, this.last);
+      : this.entries().reduce((last, x) =>
+        last && x.fields.target === last.seq && !x.refused ? withEntry(last as Shown, x) : last, this.last);
   }
 
   /** The time by which a list is ordered. It counts the messages of the outbox. */
@@ -340,7 +341,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   }
 
   get #waiting(): Entry | undefined {
-    return this.entries().filter(entry => entry.member === "send" && !entry.refused).at(-1);
+    return this.entries().filter(entry => entry.member === "send" && !entry.refused
+      && !(this.threadsApart && isOnlyForThread(entry.fields))).at(-1);
   }
 
   #takeMember(member: Member): void {

@@ -75,6 +75,8 @@ export class Outbox extends Emitter<{ change: Entry }> {
     const result = new Promise<Stored>((resolve, reject) => {
       if (this.#closed)
         throw toError(this.#closed);
+      if (draft.fields.target === 0)
+        throw toError({ code: "unknown_message", text: "the message has no seq: cancel it" });
       if (this.entries.size >= maxOutbox)
         throw toError({ code: "outbox_full", text: "the outbox is full", retryable: true });
       // A copy, because the caller may change the content, and a framework's proxy cannot be stored.

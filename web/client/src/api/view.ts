@@ -500,8 +500,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       const root = fields.thread && !refused ? rows.findIndex(row => row.seq === fields.thread) : -1;
       if (root >= 0 && entry.member === "send")
         rows[root] = { ...rows[root], replies: ((rows[root] as Said).replies ?? 0) + 1 } as Shown;
-      if (entry.member === "revise")
-        rows.forEach((row, at) => row.seq && row.seq === fields.target && (rows[at] = withEntry(row, entry)));
+      if (entry.member === "revise") // After a restore another message may have the target's seq.
+        rows.forEach((row, at) => refused?.code !== "restored" && row.seq === fields.target
+          && (rows[at] = withEntry(row, entry)));
       else if (this.atEnd && (this.#thread ? fields.thread === this.#thread
         : !(this.#conversation.threadsApart && isOnlyForThread(fields))))
         rows.push({ ...messageOf(entry, author), key, waiting: { key, refused, delayed, ...upload } } as Shown);

@@ -24,6 +24,10 @@ import type { Session } from "./session.js";
 /** Its answers come back to `take`, with sealed messages opened. */
 type Request = (member: string, fields: Fields) => Promise<unknown>;
 
+/** These stand in `outdated` of the identity in the place of a seq. */
+const allMessages = 0;
+const thePins = -1;
+
 const keptFrom = (row: ConversationInfo) => Math.max(row.first_seq, row.kept_from ?? 0);
 
 export class Cache {
@@ -59,11 +63,20 @@ export class Cache {
       return;
     this.messages.add(message);
     if (outdated)
-      this.markOutdated(id, [outdated]);
+      this.#readLater(id, [outdated]);
     if (message.type === "tombstone" && !message.expired) // It may stand for a reply that counts, or for an edit.
-      this.markOutdated(id);
+      this.#readLater(id, [allMessages]);
     if ((message as Happened).event_kind === "pinned" || changesPast(message, this.#session.identity.user!))
-      this.#change(id, details => details && void this.#readPins(id).catch(ignore));
+      this.#readLater(id, [thePins]);
+  }
+
+  /** The records up to `seq` will not come. The cache must have no gap. */
+  skip(id: string, seq: number): void {
+    this.messages.change(id, (records, pins) => {
+      records.forEach(x => x.seq <= seq && records.delete(x.seq));
+      if (pins.size)
+        this.#readLater(id, [thePins]);
+    });
   }
 
   /** Takes the answer to a request. `head` is that of its conversation when the request left. */
@@ -119,14 +132,8 @@ export class Cache {
   }
 
   /** Notes which cached messages `refresh` must read again. They stay until then. */
-  markOutdated(id: string, seqs = [0]): void {
-    this.messages.change(id, (records, pins) => {
-      const { outdated } = this.#session.identity;
-      const cached = seqs.filter(seq => seq ? records.has(seq) || pins.has(seq) : records.size + pins.size);
-      if (cached.length)
-        this.#session.update({ outdated: withKey(outdated, id, [...new Set([...outdated?.[id] ?? [], ...cached])]) });
-      this.refresh();
-    });
+  markOutdated(id: string, seqs = [allMessages]): void {
+    this.messages.change(id, (records, pins) => (records.size || pins.size) && this.#readLater(id, seqs));
   }
 
   /** Reads the outdated messages, one conversation at a time. */
@@ -150,8 +157,15 @@ export class Cache {
     this.#session.update({ listed: undefined, outdated: undefined, rights: undefined });
   }
 
+  #readLater(id: string, seqs: number[]): void {
+    const { outdated } = this.#session.identity;
+    this.#session.update({ outdated: withKey(outdated, id, [...new Set([...outdated?.[id] ?? [], ...seqs])]) });
+    this.refresh();
+  }
+
   async #readAgain(conversation: string, seqs: number[]): Promise<void> {
-    const isAll = seqs.includes(0);
+    const isAll = seqs.includes(allMessages);
+    await this.#writer.write();
     const outdatedIn = async (table: "messages" | "pins") =>
       (await this.#store.read(table, conversation)).filter(x => isAll || seqs.includes(x.seq)) as Said[];
     const [messages, pins] = [await outdatedIn("messages"), await outdatedIn("pins")];
@@ -164,16 +178,11 @@ export class Cache {
     }
     await Promise.all(messages.filter(x => !isAll || x.apart)
       .map(x => history({ from: x.seq, to: x.seq, thread: x.apart && x.thread })));
-    if (pins[0])
-      await this.#readPins(conversation);
+    if (pins[0] || (seqs.includes(thePins) && (await this.#store.read("details", conversation))[0]))
+      await allPins(history);
     await this.messages.settled;
     // The pages have renewed the profiles of all whom they name. The others may have been erased.
     this.people.doubtful([...messages, ...pins].flatMap(namesIn)).forEach(name => this.people.forget(name));
-  }
-
-  #readPins(conversation: string): Promise<unknown> {
-    return allPins(fields =>
-      this.#request("history", { conversation, with: ["people"], ...fields }) as Promise<HistoryPage>);
   }
 
   /**

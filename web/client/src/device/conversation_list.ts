@@ -52,10 +52,7 @@ export class ConversationList {
     const { head, read, unread, mentions, active } = known && (isPush || row.head !== known.head) ? known : row;
     if (!known || !this.#session.identity.exact)
       this.doubtful.add(id);
-    this.#set({
-      ...row, head, read, unread, mentions, active, last: known?.last,
-      kept_from: row.trimmed ? row.first_seq : known?.kept_from,
-    });
+    this.#set({ ...row, head, read, unread, mentions, active, last: known?.last, kept_from: known?.kept_from });
   }
 
   /** Takes the next record of its conversation. */
@@ -69,7 +66,7 @@ export class ConversationList {
       this.doubtful.add(record.conversation);
   }
 
-  /** Shows a read mark that the node does not have yet. `cached` are the last messages, or none. */
+  /** Shows a read mark that the node does not have yet. `cached` are the last records, or none. */
   markRead(id: string, seq: number, cached: Message[]): void {
     const row = this.rows.get(id);
     if (!row)
@@ -116,7 +113,7 @@ export class ConversationList {
     row.head = x.seq;
     row.active = Math.max(row.active, x.time);
     row.hidden &&= !isInTimeline(x);
-    if (x.sender === user && x.client_id && !x.apart && !row.unread) // With unread messages the node pushes the row.
+    if (x.sender === user && x.type !== "event" && !x.apart && !row.unread) // Otherwise the node pushes the row.
       row.read = x.seq;
     if (x.type === "message" && isFromOther && x.seq > row.read) {
       ++row.unread;

@@ -8,7 +8,6 @@
 
 import { maxListPageRows, ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
 import type { FallbackStore } from "../store/fallback.js";
-import { bySeq, lastMessages } from "../store/message_cache.js";
 import { newIdentity, type Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore } from "../util/basics.js";
@@ -63,7 +62,7 @@ export class Device {
       state: state => this.#onState(state, options),
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
       resume: () => this.#receiver.resume(),
-      reset: () => this.#reset(),
+      reset: isNewAccount => this.#reset(isNewAccount),
       loggedOut: () => {
         this.#forget();
         emit("dropped", true);
@@ -85,7 +84,7 @@ export class Device {
     this.#receiver = new Receiver(session, writer, sealed, cursors, {
       deliver: (message, previous) => this.#deliver(message, previous),
       skipped: (id, seq) => {
-        this.#cache.messages.removeBefore(id, seq + 1);
+        this.#cache.skip(id, seq);
         emit("skipped", [id, seq]);
       },
     });
@@ -111,8 +110,8 @@ export class Device {
     if (member === "cancel_entry")
       return this.sender.cancel(fields);
     if (member === "mark_read")
-      return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation)
-        .then(records => lastMessages(bySeq(records), this.#user))).then(() => this.#writer.write());
+      return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation))
+        .then(() => this.#writer.write());
     if (member === "await_mark")
       return this.#marks.send(conversation);
     const marking = member === "read" && this.#marks.send(conversation, seq);
@@ -244,8 +243,7 @@ export class Device {
       (value as Partial<HistoryPage>).people?.forEach(profile => this.#cache.people.add(profile));
     if (member === "conversations") {
       value.conversations.forEach(row => this.#onRow(row));
-      if (isPush)
-        value.removed?.forEach(id => this.#list.remove(id));
+      value.removed?.forEach(id => this.#list.remove(id));
     } else if (member === "receipt") {
       this.#cache.receipt(value);
     } else if (member === "can" && !value.stale) {
@@ -319,10 +317,10 @@ export class Device {
     void this.#writer.write(["list"]);
   }
 
-  #reset(): void {
+  #reset(isNewAccount?: boolean): void {
     this.#receiver.reset();
     this.#forget();
-    this.sender.restored();
+    this.sender.restored(isNewAccount);
     this.session.update({ marks: undefined }); // Their seqs may be those of unread messages now.
     this.#emit("reset", this.session.identity.resets!);
   }

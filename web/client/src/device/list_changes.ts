@@ -20,7 +20,7 @@ export async function readChanges(session: Session, list: ConversationList, cach
   list.doubtful.clear();
   for (let more: boolean | undefined = true; more;) {
     const page = await read({ with_cursor: true, changed_since: listed });
-    const { conversations, people, removed, cursor, too_old } = page;
+    const { conversations, people, cursor, too_old } = page;
     first = cursor && (too_old || !listed) ? page : undefined;
     if (too_old) {
       before.forEach(row => row === list.rows.get(row.conversation) && list.remove(row.conversation));
@@ -28,7 +28,6 @@ export async function readChanges(session: Session, list: ConversationList, cach
       people?.forEach(profile => cache.people.add(profile));
       emit("dropped", false);
     }
-    removed?.forEach(id => list.remove(id));
     // Without an earlier cursor the node cannot name the messages that have changed.
     for (const row of first ? before : conversations.filter(x => x.revised)) {
       cache.markOutdated(row.conversation, row.revised_seqs);

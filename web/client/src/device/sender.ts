@@ -124,12 +124,15 @@ export class Sender {
     }
   }
 
-  /** A reader that got a sealed body before a restore would take it for a replay under its new seq. */
-  restored(): void {
+  /**
+   * A reader that got a sealed body before a restore would take it for a replay under its new seq. The conversations of
+   * a new account may have other members, so nothing is sent to them.
+   */
+  restored(isNewAccount?: boolean): void {
     const refused: Problem = { code: "restored", text: "the node was restored" };
     for (const { entries } of this.#queues.values())
       for (const entry of entries)
-        if (namesSeq(entry))
+        if (isNewAccount || namesSeq(entry))
           this.#finish(Object.assign(entry, { refused }));
         else
           this.#save(Object.assign(entry, { sealed: undefined, unseenFrom: 1 }));

@@ -19,7 +19,7 @@ interface Owner {
   frame: OnFrame;
   resume(): object[];
   /** Another deployment, incarnation or account answers at this address, so what is stored of conversations is void. */
-  reset(): void;
+  reset(isNewAccount?: boolean): void;
   /** The node has ended the device's token. */
   loggedOut(): void;
   skew(microseconds: number): void;
@@ -202,7 +202,7 @@ export class Session {
       const lent = this.#credentials ? !!given : this.identity.lent;
       const { account_created = accountCreated, device_created } = value;
       if (accountCreated && account_created !== accountCreated) // Its tenant was deleted.
-        this.#reset();
+        this.#reset(true);
       // A device that the node has created anew starts at the end of each conversation, even if it gets its old id.
       const isNew = device_created ? device_created !== deviceCreated : value.token || lent;
       this.update({
@@ -242,10 +242,10 @@ export class Session {
     }
   }
 
-  #reset(): void {
+  #reset(isNewAccount?: boolean): void {
     const { resets = 0, since } = this.identity;
     this.update({ resets: resets + 1, behind: !!since });
-    this.#owner.reset();
+    this.#owner.reset(isNewAccount);
   }
 
   #learn(nodes: string[]): void {

@@ -47,7 +47,7 @@ export interface Identity {
   expiring?: Record<string, number>;
   /** The stored list has all changes up to this cursor. */
   listed?: string;
-  /** By conversation: the seqs of the cached messages that must be read again. With 0 it is all of them. */
+  /** By conversation: the seqs of the cached messages that must be read again. 0 means all, and -1 the pins. */
   outdated?: Record<string, number[]>;
   /** By conversation: the read mark that the node does not have yet. */
   marks?: Record<string, number>;
