@@ -68,6 +68,7 @@ suite("the looks of messages", fixture.stop, () => {
     const room = await kai.createRoom("Album", ["mia"]);
     const { seq } = await room.sendFile(blobOf(await paintPicture(mia.page)));
     await times(120, number => room.send(`${number}`));
+    await becomes(() => own.conversation(room.id).unread, 121); // The answer reads only what has arrived.
     await own.conversation(room.id).send({ text: "nice", reply_to: seq });
     await mia.signIn("mia");
     await mia.openChat("Album");
