@@ -1,4 +1,4 @@
-/// Chat with Parley from Flutter. It is `parley_chat.dart`, with other names for two types that Flutter has too.
+/// Chat with Parley from Flutter. It is `parley_chat.dart`, without the two names that Flutter has or plans.
 library;
 
 import 'parley_chat.dart' as parley;

@@ -1,4 +1,4 @@
-// Stands in for the names that both `package:flutter/widgets.dart` and `parley_chat.dart` export.
+// Stands in for the names of `parley_chat.dart` that Flutter has or plans.
 
 class Visibility {}
 

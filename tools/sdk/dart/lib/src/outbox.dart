@@ -15,7 +15,7 @@ import 'session.dart';
 import 'tasks.dart';
 import 'uploads.dart';
 
-const _restored = RefusedException('restored', 'the node was restored, so the seq may be that of another message');
+const _restored = RefusedException('restored', 'the node or the account was replaced, so seqs and members may differ');
 
 bool _isTransient(ParleyException e) => e.isRetryable && !(e.code == 'too_fast' && e.retryAfterMs > longestWait);
 
@@ -27,7 +27,7 @@ class Outbox {
       _lastKey = x.order;
     }
     _session.listeners.add((frame) {
-      if (_session.isReset(frame)) _forgetSeqs();
+      if (_session.isReset(frame)) _forgetSeqs(isNewAccount: frame.session != null);
       if (frame.session == null) return;
       _endUploads(); // Their network may be gone.
       _pump();
@@ -316,9 +316,9 @@ class Outbox {
     return null;
   }
 
-  /// It also covers refused entries, because a retry would use their seqs.
-  void _forgetSeqs() {
-    for (final x in all.toList()) x.namesSeq ? _refuse(x, _restored) : _save(x..unseenFrom = 1);
+  /// It covers refused entries too, because of `retry`. A new account's rooms may have other members.
+  void _forgetSeqs({required bool isNewAccount}) {
+    for (final x in all.toList()) isNewAccount || x.namesSeq ? _refuse(x, _restored) : _save(x..unseenFrom = 1);
   }
 
   void _refuse(Entry entry, ParleyException error) {

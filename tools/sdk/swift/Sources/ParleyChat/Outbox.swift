@@ -89,7 +89,7 @@ final class Outbox: Listener {
     func forget() { entries = [] }
 
     func receive(_ frame: ServerFrame) {
-        if session.isReset(frame) { forgetSeqs() }
+        if session.isReset(frame) { forgetSeqs(isNewAccount: frame.session != nil) }
         guard frame.session != nil else { return }
         for entry in entries where !entry.isCopying { entry.work?.cancel() }  // Its network may be gone.
         pump()
@@ -279,12 +279,13 @@ final class Outbox: Listener {
         return nil
     }
 
-    /// It also covers refused entries, because a retry would use their seqs.
-    private func forgetSeqs() {
-        let error = ParleyError(.refused, .restored, "the node was restored, so the seq may be that of another message")
+    /// It covers refused entries too, because of `retry`. A new account's rooms may have other members.
+    private func forgetSeqs(isNewAccount: Bool) {
+        let text = "the node or the account was replaced, so seqs and members may differ"
+        let error = ParleyError(.refused, .restored, text)
         for entry in entries {
             entry.unseenFrom = 1
-            if entry.namesSeq { refuse(entry, error) } else { save(entry) }
+            if isNewAccount || entry.namesSeq { refuse(entry, error) } else { save(entry) }
         }
     }
 

@@ -39,7 +39,7 @@ internal class Outbox(
     init {
         uploads.keepOnly(entries.values.flatMapTo(HashSet()) { it.copies })
         session.listeners += { frame ->
-            if (session.isReset(frame)) forgetSeqs()
+            if (session.isReset(frame)) forgetSeqs(isNewAccount = frame.session != null)
             if (frame.session != null) {
                 entries.values.filter { !it.isCopying }.forEach { it.work?.cancel() } // Its network may be gone.
                 pump()
@@ -312,12 +312,12 @@ internal class Outbox(
         return null
     }
 
-    /** It also covers refused entries, because a retry would use their seqs. */
-    private fun forgetSeqs() {
-        val error = RefusedException(RESTORED, "the node was restored, so the seq may be that of another message")
+    /** It covers refused entries too, because of `retry`. A new account's rooms may have other members. */
+    private fun forgetSeqs(isNewAccount: Boolean) {
+        val error = RefusedException(RESTORED, "the node or the account was replaced, so seqs and members may differ")
         for (entry in entries.values.toList()) {
             entry.unseenFrom = 1
-            if (entry.namesSeq) refuse(entry, error) else save(entry)
+            if (isNewAccount || entry.namesSeq) refuse(entry, error) else save(entry)
         }
     }
 

@@ -84,7 +84,7 @@ abstract class OutboxCalls internal constructor() {
 
     @JvmSynthetic
     suspend fun enqueueVote(to: String, seq: Long, options: List<Long>): Deferred<Tally> =
-        add("vote", to, mapOf("conversation" to to, "seq" to seq, "options" to options)) { it.tally }
+        add("vote", to, mapOf("conversation" to to, "seq" to stored(seq), "options" to options)) { it.tally }
 
     // -- for Java ----------------------------------------------------------------------------------------------------
 
@@ -139,5 +139,10 @@ abstract class OutboxCalls internal constructor() {
         eagerly { Queued(enqueueVote(to, seq, options)) }
 
     private suspend fun revise(to: String, seq: Long, change: String, fields: Fields): Deferred<Sent> =
-        add("revise", to, fields + mapOf("conversation" to to, "target" to seq, "change" to change)) { it.sent }
+        add("revise", to, fields + mapOf("conversation" to to, "target" to stored(seq), "change" to change)) {
+            it.sent
+        }
+
+    private fun stored(seq: Long) = seq.takeIf { it > 0 }
+        ?: throw RefusedException("unknown_message", "seq must be at least 1; cancel a message that is still unsent")
 }

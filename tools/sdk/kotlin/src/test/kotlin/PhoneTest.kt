@@ -86,6 +86,7 @@ class PhoneTest {
         ada.offline(FileStore(folder)).use { chat ->
             chat.enqueueEdit(room, seq, SendMessageBody(text = "edited"))
             chat.lists("edited")
+            assertThrows<RefusedException> { chat.enqueueRecall(room, 0) }
             chat.enqueueRecall(room, seq)
             chat.lists(null)
         }
