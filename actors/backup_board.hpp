@@ -2,6 +2,7 @@
 
 #include "schema/admin.hpp"
 
+#include <atomic>
 #include <mutex>
 #include <string>
 #include <utility>
@@ -44,6 +45,9 @@ public:
     std::lock_guard lock{mutex_};
     change(now_);
   }
+
+  /// The runs of `parleyctl compact` that the archiver has not finished.
+  std::atomic<uint32_t> compactions{0};
 
 private:
   mutable std::mutex mutex_;

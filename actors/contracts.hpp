@@ -277,6 +277,8 @@ using outgoing_router_actor = caf::typed_actor<
 /// LISTENER: one listening socket. Runs in an I/O thread, like the sessions of those
 /// it accepts.
 using listener_actor = caf::io::accept_handler::extend<
+  // From itself: checks whether a takeover still holds clients back.
+  caf::reacts_to<tick>,
   // Stops accepting.
   caf::reacts_to<drain>>;
 

@@ -44,6 +44,7 @@
 
 namespace parley {
 
+class changed_keys;
 class http_client;
 class preview_client;
 struct admin_endpoint;
@@ -138,6 +139,12 @@ struct directory : core::session_commons {
 
   /// The changes that continuous backup has not shipped, and its beat.
   std::shared_ptr<change_backlog> backlog = std::make_shared<change_backlog>();
+
+  /// The rows that the next cluster backup must read. Null: nothing is tracked.
+  std::shared_ptr<changed_keys> changed_rows;
+
+  /// Clients wait in the listeners' queues until a takeover has recorded its timeline.
+  std::atomic<bool> holds_clients{false};
 
   /// Rooms and inboxes in memory, as each shard says.
   struct awake_here {

@@ -1,9 +1,7 @@
 #include "node/fence_watch.hpp"
 
-#include "actors/end_process.hpp"
 #include "node/ask_node.hpp"
-#include "persistence/backup/cluster/backup_target.hpp"
-#include "persistence/objects/fence.hpp"
+#include "node/backup/end_if_fenced.hpp"
 #include "persistence/objects/pause.hpp"
 #include "schema/limits/backups.hpp"
 
@@ -12,11 +10,6 @@
 namespace parley {
 
 namespace {
-
-void end_if_fenced(const status& x) {
-  if (x.code == ec::revoked)
-    end_process("event=fenced text={}", x.text);
-}
 
 /// A restore has paused the schedule, but shares its target with its parent all the same.
 std::string scheduled_target(const operations& x) {
@@ -37,36 +30,47 @@ void fence_watch::wait_for_first_look() {
 
 void fence_watch::watch(const std::stop_token& stop) {
   using clock = std::chrono::steady_clock;
+  std::stop_callback ends_requests{stop, [this] { kept_.stop(); }};
   clock::time_point look_at{};
   clock::time_point take_over_at{};
   uint64_t version = 0;
   auto is_first = true;
+  auto led = false;
   do {
     auto self = dir_->standing();
     auto settings = dir_->settings.get();
     auto has_news = std::exchange(version, version_of(settings)) != version;
-    if (self && (clock::now() >= look_at || has_news)) {
-      look(*self, settings ? scheduled_target(settings->operations) : "", stop);
+    auto leads = dir_->is_leader_of({0});
+    if (auto is_elected = !std::exchange(led, leads) && leads;
+        self && (clock::now() >= look_at || has_news || is_elected)) {
+      look(*self);
       look_at = clock::now() + limits::fence_looked_for_every;
     }
     if (std::exchange(is_first, false))
       looked_.set_value();
-    if (!self || !settings || !dir_->is_leader_of({0}))
+    if (!self || !settings)
       continue;
     auto& state = settings->operations.takeover;
-    if (state.is_under_way() && (state.failure.empty() || clock::now() >= take_over_at)) {
+    if (!state.is_under_way() || !state.failure.empty())
+      dir_->holds_clients = false;
+    if (leads && state.is_under_way() && (state.failure.empty() || clock::now() >= take_over_at)) {
       take_over(*self, stop);
       take_over_at = clock::now() + limits::fence_looked_for_every;
     }
   } while (pause_for(limits::takeover_noticed_within, stop));
 }
 
+watched_targets fence_watch::targets_of(const standing& self) {
+  auto open = [this](const std::string& name, std::shared_ptr<backup_target>& out) {
+    return kept_.open(context_.place_of(name), out);
+  };
+  return {open, scheduled_target(dir_->operations()), context_.note_of(self)};
+}
+
 /// A store that does not answer changes nothing: its jobs report that.
-void fence_watch::look(const standing& self, const std::string& target,
-                       const std::stop_token& stop) const {
-  std::unique_ptr<checked_objects> backups;
-  if (!target.empty() && checked_objects::open(context_.place_of(target), stop, backups).ok())
-    end_if_fenced(check_fence(*backups, self));
+void fence_watch::look(const standing& self) {
+  auto leads = dir_->is_leader_of({0}) && dir_->settings_known().ok();
+  end_if_fenced(check_.look(targets_of(self), self, leads));
   if (!context_.bucket)
     return;
   if (!dir_->settings_known().ok()) // OWNER has a time from them.
@@ -81,13 +85,14 @@ void fence_watch::look(const standing& self, const std::string& target,
     log::error("event=bucket-refused text={}", trouble);
 }
 
-void fence_watch::take_over(const standing& self, const std::stop_token& stop) const {
+void fence_watch::take_over(const standing& self, const std::stop_token& stop) {
   auto endpoint = dir_->operators.load().lock();
   if (!endpoint)
     return; // The node is still starting.
-  auto done = fence_others(self, stop);
+  auto waits = false;
+  auto done = fence_others(self, waits);
   end_if_fenced(done);
-  if (stop.stop_requested())
+  if (waits || stop.stop_requested())
     return;
   if (done.ok())
     log::info("event=took-over from={}", name_of_incarnation(self.self.parent));
@@ -98,20 +103,19 @@ void fence_watch::take_over(const standing& self, const std::stop_token& stop) c
                  {"this node", admin::key_kind::node});
 }
 
-/// A target that cannot be reached does not hold up the takeover. The first backup fences there.
-status fence_watch::fence_others(const standing& self, const std::stop_token& stop) const {
-  if (auto done = context_.bucket ? context_.bucket->owner().take_over(self) : status{}; !done.ok())
-    return done;
-  auto name = scheduled_target(dir_->operations());
-  if (name.empty())
-    return {};
-  std::unique_ptr<backup_target> target;
-  auto done = backup_target::open(context_.place_of(name), stop, target);
-  if (done.ok())
-    done = target->take_over(self);
-  if (!done.ok())
-    log::warn("event=target-not-fenced text={}", done.text);
-  return {};
+/// The bucket is checked first, so that a takeover which it refuses fences nobody.
+status fence_watch::fence_others(const standing& self, bool& waits) {
+  using namespace std::chrono;
+  auto owner = context_.bucket ? &context_.bucket->owner() : nullptr;
+  if (auto fits = owner != nullptr ? owner->check_takeover(self) : status{}; !fits.ok())
+    return fits;
+  std::vector<std::string> unreached;
+  auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
+  auto done = check_.take_over(targets_of(self), self, steady, unreached);
+  waits = done.code == ec::retry;
+  for (auto& why : unreached)
+    log::warn("event=target-not-fenced text={}", why);
+  return done.ok() && owner != nullptr ? owner->take_over(self) : done;
 }
 
 } // namespace parley

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "actors/admin_endpoint.hpp"
-#include "node/backup/backup_share.hpp"
+#include "node/backup/backup_context.hpp"
+#include "node/backup/kept_target.hpp"
+#include "persistence/backup/cluster/fence_check.hpp"
 
 #include <future>
 #include <thread>
@@ -13,7 +15,9 @@ namespace parley {
 ///
 /// - It ends the process if a takeover has fenced this incarnation.
 /// - It notes as a trouble that the bucket has another key or another owner.
-/// - On the leader of shard 0 it carries out a takeover that an operator has ordered.
+/// - On the leader of shard 0 it carries out a takeover that an operator has ordered, and keeps the
+///   deployment's timeline the newest (fence_check.hpp).
+/// - It lets clients in once a takeover has ended or failed.
 class fence_watch {
 public:
   /// `context` needs no more than the bucket and the options for targets. A stop of the node must
@@ -25,12 +29,15 @@ public:
 
 private:
   void watch(const std::stop_token& stop);
-  void look(const standing& self, const std::string& target, const std::stop_token& stop) const;
-  void take_over(const standing& self, const std::stop_token& stop) const;
-  status fence_others(const standing& self, const std::stop_token& stop) const;
+  void look(const standing& self);
+  void take_over(const standing& self, const std::stop_token& stop);
+  status fence_others(const standing& self, bool& waits);
+  watched_targets targets_of(const standing& self);
 
   backup_context context_;
   directory_ptr dir_;
+  kept_target kept_;
+  fence_check check_{{}};
   std::promise<void> looked_;
   std::jthread thread_; ///< It ends before the other members.
 };

@@ -308,6 +308,11 @@ void gather_dates(const dates& when, gathering& out) {
   out.gauge("parley_restore_undecided",
             "Whether the deployment was restored, and is neither a copy nor has taken over.",
             when.restore_undecided ? 1 : 0);
+  out.gauge("parley_restore_unreviewed",
+            "Whether a restore to an earlier moment has undone revocations that await a review.",
+            when.restore_unreviewed ? 1 : 0);
+  out.gauge("parley_store_compactions", "Runs of parleyctl compact that have not ended.",
+            when.compactions);
   auto ends = family(
     "parley_certificate_expires_timestamp_seconds",
     "When a certificate or its authority expires: for clients, for other nodes or for operators. "

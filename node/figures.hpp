@@ -28,6 +28,8 @@ struct dates {
   uint64_t backup_every = 0; ///< Seconds.
   bool restore_undecided = false;
   std::optional<shipping_state> shipping{}; ///< Nothing without continuous backup.
+  bool restore_unreviewed = false;
+  uint32_t compactions = 0;
 };
 
 /// Everything, as Prometheus wants it. From any thread; takes less than a millisecond.

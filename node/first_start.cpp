@@ -75,6 +75,13 @@ public:
     return {};
   }
 
+  /// Ends the process if the cluster has no place for this disk.
+  void ask_once() {
+    auto step = ask_all();
+    if (auto refusal = std::get_if<status>(&step))
+      follow(*refusal);
+  }
+
 private:
   std::optional<cluster_map> ask(const cluster_node& other) {
     // A silent host must not hold up an ordinary start. It can refuse this node later.
@@ -82,9 +89,6 @@ private:
     auto patience = needs_answer ? limits::peer_speaks_within : limits::peer_retry;
     auto answer = ask_for_map(network_, other.at, keys_, replacement_, patience);
     auto map = newcomer::map_in(answer);
-    if (map && options_.objects.restore_choice != restore_as::undecided
-        && map->incarnation.id == incarnation::original)
-      return cluster_map{}; // It is a node of the cluster whose backup is being restored.
     if (map || !options_.replace_lost)
       return map;
     if (auto x = decode_peer_refusal(answer);
@@ -98,10 +102,21 @@ private:
     for (auto& x : options_.nodes)
       if (x.id != self_.id)
         answers.push_back(ask(x));
+    ignore_old_minority(answers);
     for (auto& map : answers)
       if (map)
         choose_backup_of(*map);
     return newcomer::decide(self_, options_.replace_lost, answers);
+  }
+
+  /// Some nodes of the cluster whose backup is being restored may still run. If they are a
+  /// majority, nothing is lost, and this node is one of theirs with an empty disk.
+  void ignore_old_minority(std::vector<std::optional<cluster_map>>& answers) const {
+    auto is_old = [](auto& x) { return x && x->incarnation.id == incarnation::original; };
+    auto old = static_cast<size_t>(std::ranges::count_if(answers, is_old));
+    if (options_.objects.restore_choice != restore_as::undecided
+        && 2 * old <= options_.nodes.size())
+      std::ranges::replace_if(answers, is_old, cluster_map{});
   }
 
   /// A late founder restores the backup that the others began with. The target may have a newer one
@@ -109,9 +124,8 @@ private:
   void choose_backup_of(const cluster_map& map) {
     auto known = map.find(self_.id);
     auto is_awaited = known != nullptr && known->at == self_.at && known->disk == 0;
-    auto& before = options_.objects.restore_before;
-    if (is_awaited && map.incarnation.restored_from != 0 && before == 0)
-      before = map.incarnation.restored_from + 1;
+    if (auto& moment = options_.objects.founders_moment; is_awaited && moment == 0)
+      moment = map.incarnation.restored_from;
   }
 
   // Each returns whether the number is settled.
@@ -169,6 +183,12 @@ status settle_number(const store& disk, node_network& network, const key_list& c
   if (options.replace_lost && known && known->node.value >= limits::first_replacement)
     options.self = known->node;
   return read;
+}
+
+time_us ask_running_founders(node_network& network, const key_list& cluster_keys,
+                             node_options options) {
+  enquiry{network, cluster_keys, options}.ask_once();
+  return options.objects.founders_moment;
 }
 
 status recognize_cluster(const store& disk, node_network& network, cluster_secrets& secrets) {

@@ -21,6 +21,7 @@
 #include "node/first_start.hpp"
 #include "node/log/audit_log.hpp"
 #include "node/secrets/key_watch.hpp"
+#include "persistence/backup/changed_keys.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/cluster_settings.hpp"
@@ -128,12 +129,13 @@ void start_previews(directory& dir, const node_options& options) {
 
 node::node() = default;
 
-status node::start(const node_options& options, std::unique_ptr<node>& out) {
+status node::start(const node_options& options, std::unique_ptr<node>& out,
+                   std::function<void(const node&)> before_waiting) {
   std::unique_ptr<node> made{new node};
+  made->before_waiting_ = std::move(before_waiting);
   auto opened = made->open(options);
   if (!opened.ok() && made->has_fenced_)
-    opened.text += "; the takeover has begun and fences the old deployment, so mend this and start"
-                   " again";
+    opened.text += "; the takeover has fenced the old deployment, so fix this and start again";
   if (opened.ok())
     out = std::move(made);
   else
@@ -154,8 +156,49 @@ status node::open(node_options options) {
   if (options.clustered())
     if (auto opened = open_network(options); !opened.ok())
       return opened;
-  if (auto counted = count_start(options); !counted.ok())
-    return counted;
+  effect ending_of_restore;
+  auto done = restore(options, ending_of_restore);
+  if (done.ok())
+    done = read_restore_note();
+  if (done.ok())
+    done = hold_clients_for_takeover();
+  if (done.ok())
+    done = count_start(options, std::move(ending_of_restore));
+  if (done.ok())
+    done = prepare_serving(options);
+  if (!done.ok())
+    return done;
+  dir_->changed_rows = std::make_shared<changed_keys>();
+  dir_->backlog->keep(true); // Until the settings say whether changes are shipped.
+  spawn_all(options);
+  read_settings();
+  key_watch_ = std::make_unique<key_watch>(
+    options, key_watch::node_keys{secrets_.keys, files_key_, backup_key_}, bucket_, disk_, epoch_,
+    dir_);
+  fence_watch_ = std::make_unique<fence_watch>(backup_context_for(options), dir_);
+  fence_watch_->wait_for_first_look();
+  if (auto read = renew_certificates(); !read.ok())
+    return read;
+  look_at_disk();
+  if (cluster_)
+    if (auto begun = cluster_->begin(); !begun.ok())
+      return begun;
+  started_at_ = std::chrono::steady_clock::now();
+  caf::anon_send(dir_->dispatcher, dispatcher_event{settings_ptr{}}); // Now it may read.
+  clients_.accept();
+  make_admin_endpoint(options);
+  if (auto opened = open_admin_endpoint(options); !opened.ok())
+    return opened;
+  is_open_ = true;
+  if (options.connections > dir_->connections_max && !options.dev.is_on)
+    log::warn("event=few-files may-open={} connections={}", machine_.files, dir_->connections_max);
+  return open_http_endpoint(options);
+}
+
+/// A restore does this before it fences, and then the second call does nothing.
+status node::prepare_serving(const node_options& options) {
+  if (std::exchange(is_prepared_, true))
+    return {};
   if (auto bound = clients_.listen({options.host, options.port}, io_threads_of(options, machine_));
       !bound.ok())
     return bound;
@@ -190,29 +233,7 @@ status node::open(node_options options) {
     if (auto made = make_trial_certificate(options); !made.ok())
       return made;
   admin_tls_ = options.admin_tls;
-  spawn_all(options);
-  read_settings();
-  key_watch_ = std::make_unique<key_watch>(
-    options, key_watch::node_keys{secrets_.keys, files_key_, backup_key_}, bucket_, disk_, epoch_,
-    dir_);
-  fence_watch_ = std::make_unique<fence_watch>(
-    backup_context{{}, {}, bucket_, options.objects.s3, backup_key_}, dir_);
-  fence_watch_->wait_for_first_look();
-  if (auto read = renew_certificates(); !read.ok())
-    return read;
-  look_at_disk();
-  if (cluster_)
-    if (auto begun = cluster_->begin(); !begun.ok())
-      return begun;
-  started_at_ = std::chrono::steady_clock::now();
-  caf::anon_send(dir_->dispatcher, dispatcher_event{settings_ptr{}}); // Now it may read.
-  clients_.accept();
-  make_admin_endpoint(options);
-  if (auto opened = open_admin_endpoint(options); !opened.ok())
-    return opened;
-  if (options.connections > dir_->connections_max && !options.dev.is_on)
-    log::warn("event=few-files may-open={} connections={}", machine_.files, dir_->connections_max);
-  return open_http_endpoint(options);
+  return {};
 }
 
 status node::open_network(node_options& options) {
@@ -392,6 +413,7 @@ void node::look_after() {
       && std::none_of(dir_->groups.begin(), dir_->groups.begin() + shard_count, is_led_here))
     read_settings();
   backups_->look_after();
+  release_clients_in_time();
   using namespace std::chrono;
   auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
   if (steady < expire_audit_at_)

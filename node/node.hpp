@@ -31,6 +31,9 @@ class disk_cipher;
 class fence_watch;
 class file_bucket;
 class key_watch;
+class restore_job;
+struct backup_context;
+struct restore_note;
 
 /// One node: opens the store, spawns every actor that lives as long as the
 /// node, and listens. The only place that knows them all.
@@ -43,8 +46,10 @@ class key_watch;
 class node {
 public:
   /// Starts a node. On an error, one line for the operator, and the process must end: some of it
-  /// may run already.
-  static status start(const node_options& options, std::unique_ptr<node>& out);
+  /// may run already. A restored founder calls `before_waiting` once it has its ports, if it must
+  /// wait for other founders.
+  static status start(const node_options& options, std::unique_ptr<node>& out,
+                      std::function<void(const node&)> before_waiting = {});
 
   ~node();
 
@@ -113,14 +118,22 @@ private:
   status open(node_options options);
   void rule_web(const node_options& options);
   status open_disk(const node_options& options);
-  status open_object_stores(const node_options& options);
+  status open_object_stores(node_options& options);
+  status prepare_serving(const node_options& options);
 
   /// `ending` must be written with the first start.
   status restore(const node_options& options, effect& ending);
   status load_backup(const node_options& options);
+  status check_before_fencing(const node_options& options);
+  status fence_and_catch_up(const node_options& options, restore_job& job);
+  status check_ignored_restore(const node_options& options, const incarnation& own) const;
+  status read_restore_note();
+  status hold_clients_for_takeover();
+  void release_clients_in_time();
+  backup_context backup_context_for(const node_options& options) const;
   void read_settings();
   status open_network(node_options& options);
-  status count_start(const node_options& options);
+  status count_start(const node_options& options, effect change);
   status read_agreed_format();
   status read_deployment(effect& change);
   status read_format(const node_options& options, uint16_t& agreed, effect& change);
@@ -137,8 +150,11 @@ private:
   void spawn_notifier(const node_options& options);
   void make_admin_endpoint(const node_options& options);
   void make_backup_jobs(const node_options& options);
+  std::optional<shipping_state> shipping() const; ///< Any thread.
   facts describe_shipping() const;
+  std::vector<std::string> warnings() const;
   void wait_for_last_shipment() const;
+  status bind_admin_port(const node_options& options);
   status open_admin_endpoint(const node_options& options);
   status open_http_endpoint(const node_options& options);
   std::vector<prometheus::MetricFamily> figures() const;
@@ -173,7 +189,9 @@ private:
   admin_endpoint_ptr endpoint_ = std::make_shared<admin_endpoint>();
   std::shared_ptr<captures> captures_; ///< Null without --dev.
   std::shared_ptr<cluster_backups> backups_;
-  std::function<std::optional<shipping_state>()> shipping_; ///< Any thread may call it.
+  std::weak_ptr<cluster_backups> weak_backups_;      ///< For other threads.
+  std::shared_ptr<const restore_note> restore_note_; ///< Null unless a target was restored.
+  std::function<void(const node&)> before_waiting_;
   std::unique_ptr<fence_watch> fence_watch_;
   std::unique_ptr<key_watch> key_watch_;
   admin_listener_actor admin_listener_;
@@ -183,7 +201,11 @@ private:
   journal_watch journal_watch_;
   disk_watch disk_watch_;
   bool has_told_of_restore_ = false;
-  bool has_fenced_ = false; ///< This start has restored a backup to take over.
+  bool has_fenced_ = false;          ///< This start has fenced the deployment that it replaces.
+  std::atomic<bool> is_open_{false}; ///< Until then, the HTTP endpoint only says that it starts.
+  std::optional<std::chrono::steady_clock::time_point> holds_clients_until_;
+  bool is_prepared_ = false;
+  int admin_socket_ = -1;
   std::chrono::steady_clock::time_point started_at_; ///< When it began to look for other nodes.
   mutable readiness readiness_;
   std::chrono::days audit_for_{};

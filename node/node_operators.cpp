@@ -29,6 +29,9 @@ namespace parley {
 
 namespace {
 
+constexpr std::string_view still_restoring =
+  "the node is finishing a restore, and may be waiting for a majority of the founders";
+
 void connect_to_cluster(backup_source& source, const directory_ptr& dir) {
   source.shards_held = [dir] {
     return static_cast<size_t>(std::count_if(dir->groups.begin(), dir->groups.begin() + shard_count,
@@ -63,16 +66,7 @@ void node::make_admin_endpoint(const node_options& options) {
   };
   endpoint_->figures = [this] { return as_facts(figures()); };
   endpoint_->not_ready = [this] { return why_not_ready(); };
-  endpoint_->warnings = [this] {
-    auto result = dir_->troubles.all();
-    if (auto why = why_undecided(); !why.empty())
-      result.push_back(std::move(why));
-    if (auto x = shipping_();
-        x && std::chrono::milliseconds{x->lag_ms} > limits::shipping_lags_after)
-      result.push_back("continuous backup lags by " + std::to_string(x->lag_ms / 1000) + " s"
-                       + (x->failure.empty() ? "" : ": " + x->failure));
-    return result;
-  };
+  endpoint_->warnings = [this] { return warnings(); };
   endpoint_->last_lines = [](bool audit) { return audit ? last_audit_lines() : last_log_lines(); };
   endpoint_->dir = dir_;
   endpoint_->listeners = clients_.listeners();
@@ -90,10 +84,12 @@ void node::make_backup_jobs(const node_options& options) {
     connect_to_cluster(source, dir_);
   archiver_ = engine_->system().spawn<caf::detached>(archiver, source, endpoint_->backups);
   endpoint_->archiver = archiver_;
-  backups_ = std::make_shared<cluster_backups>(
-    backup_context{source, files_, bucket_, options.objects.s3, backup_key_}, endpoint_);
+  auto context = backup_context_for(options);
+  context.local = source;
+  context.files = files_;
+  weak_backups_ = backups_ = std::make_shared<cluster_backups>(std::move(context), endpoint_);
   // The endpoint outlives the store, and so must not keep what has it.
-  auto until_stop = [jobs = std::weak_ptr{backups_}](auto method) {
+  auto until_stop = [jobs = weak_backups_](auto method) {
     return [jobs, method](auto&&... arguments) {
       auto alive = jobs.lock();
       return alive ? ((*alive).*method)(arguments...) : status{ec::retry, "it stops"};
@@ -103,17 +99,37 @@ void node::make_backup_jobs(const node_options& options) {
   endpoint_->begin_cluster_backup = until_stop(&cluster_backups::begin);
   endpoint_->cancel_cluster_backup = until_stop(&cluster_backups::cancel);
   endpoint_->take_backup_step = until_stop(&cluster_backups::take);
-  shipping_ = [jobs = std::weak_ptr{backups_}] {
-    auto alive = jobs.lock();
-    return alive ? alive->shipping() : std::nullopt;
+  endpoint_->describe_shipping = [this] {
+    auto result = describe_shipping();
+    if (auto jobs = weak_backups_.lock())
+      std::ranges::move(jobs->review().describe(), std::back_inserter(result));
+    return result;
   };
-  endpoint_->describe_shipping = [this] { return describe_shipping(); };
+}
+
+std::optional<shipping_state> node::shipping() const {
+  auto jobs = weak_backups_.lock();
+  return jobs ? jobs->shipping() : std::nullopt;
+}
+
+std::vector<std::string> node::warnings() const {
+  auto result = dir_->troubles.all();
+  auto jobs = weak_backups_.lock();
+  for (auto& why : {why_undecided(), jobs ? jobs->review().warning() : ""})
+    if (!why.empty())
+      result.push_back(why);
+  if (auto x = shipping(); x && std::chrono::milliseconds{x->lag_ms} > limits::shipping_lags_after)
+    result.push_back("continuous backup lags by " + std::to_string(x->lag_ms / 1000) + " s"
+                     + (x->failure.empty() ? "" : ": " + x->failure));
+  if (auto failure = dir_->operations().verify_failure; failure.time != 0)
+    result.push_back("the last verification of the backups failed: " + failure.text);
+  return result;
 }
 
 facts node::describe_shipping() const {
   if (!dir_->operations().schedule.continuous)
     return {};
-  auto state = shipping_().value_or(shipping_state{});
+  auto state = shipping().value_or(shipping_state{});
   facts result{{"shipped", fact::moment{state.shipped}},
                {"lag", std::chrono::microseconds{state.lag_ms * 1000}}};
   if (!state.failure.empty())
@@ -129,7 +145,7 @@ void node::wait_for_last_shipment() const {
   for (auto began = steady_clock::now();;
        std::this_thread::sleep_for(limits::shipment_looks_every)) {
     auto waited = steady_clock::now() - began;
-    auto state = shipping_();
+    auto state = shipping();
     if (!state || milliseconds{state->lag_ms} < waited)
       return;
     if (waited >= limits::last_shipment_within)
@@ -138,8 +154,8 @@ void node::wait_for_last_shipment() const {
   }
 }
 
-status node::open_admin_endpoint(const node_options& options) {
-  if (!options.admin)
+status node::bind_admin_port(const node_options& options) {
+  if (!options.admin || admin_socket_ != -1)
     return {};
   admin_endpoint::key_set keys;
   for (auto [file, key] : {std::pair{"admin.key", &keys.full},
@@ -153,8 +169,15 @@ status node::open_admin_endpoint(const node_options& options) {
     return {bound.code, bound.text + " (--admin-listen)"};
   auto bound = caf::io::network::local_port_of_fd(sockets.front());
   admin_port_ = bound ? *bound : options.admin_port;
+  admin_socket_ = sockets.front();
+  return {};
+}
+
+status node::open_admin_endpoint(const node_options& options) {
+  if (auto bound = bind_admin_port(options); !bound.ok() || !options.admin)
+    return bound;
   admin_listener_ =
-    engine_->system().middleman().spawn_broker(admin_listener, endpoint_, sockets.front());
+    engine_->system().middleman().spawn_broker(admin_listener, endpoint_, admin_socket_);
   operator_calls::handler dev_routes;
   if (captures_)
     dev_routes =
@@ -176,7 +199,7 @@ std::vector<prometheus::MetricFamily> node::figures() const {
      operators ? operators->certificate_ends() : 0, shared.verified,
      shared.verify_failure.time != 0, shared.backup_failure.time != 0 || own_backup_failed,
      shared.schedule.target.empty() ? 0 : shared.schedule.every, !why_undecided().empty(),
-     shipping_()},
+     shipping(), !shared.unreviewed.empty(), endpoint_->backups->compactions},
     why_not_ready().empty());
 }
 
@@ -191,6 +214,8 @@ leaders_seen node::look_at_leaders() const {
 
 std::string node::why_not_ready(bool all) const {
   auto why = why_not_serving(*dir_, *disk_);
+  if (why.empty() && dir_->holds_clients)
+    why = "the takeover has not recorded its timeline yet";
   if (!why.empty() || !cluster_)
     return why;
   why = all ? readiness::why_not_all(look_at_leaders()) : readiness_.why_not(look_at_leaders());
@@ -198,7 +223,7 @@ std::string node::why_not_ready(bool all) const {
 }
 
 status node::open_http_endpoint(const node_options& options) {
-  if (!options.http)
+  if (!options.http || http_)
     return {};
   auto endpoint = std::make_unique<http_endpoint>();
   auto order = [this, is_safe = options.dev.is_on || is_loopback(options.http_host)
@@ -208,22 +233,25 @@ status node::open_http_endpoint(const node_options& options) {
         403, name_of(ec::forbidden),
         "admin requests without TLS are accepted at a loopback address only: give --admin-cert, "
         "or use --http-listen 127.0.0.1:7712, and ssh -L from other machines");
+    if (!is_open_)
+      return core::http_answer::problem(503, name_of(ec::retry), std::string{still_restoring});
     if (!operators_)
       return core::http_answer::problem(403, name_of(ec::forbidden),
                                         "admin requests are disabled on this node "
                                         "(--admin-listen none)");
     return operators_->answer(x);
   };
-  auto opened = endpoint->open({options.http_host, options.http_port},
-                               {[this] {
-                                  std::ostringstream text;
-                                  prometheus::TextSerializer{}.Serialize(text, figures());
-                                  return text.str();
-                                },
-                                [this] { return why_not_healthy(*dir_, *disk_); },
-                                [this](bool all) { return why_not_ready(all); },
-                                [this] { return disk_->condition().text; }, order,
-                                [this] { return endpoint_->tls.load(); }});
+  auto metrics = [this] {
+    std::ostringstream text;
+    if (is_open_)
+      prometheus::TextSerializer{}.Serialize(text, figures());
+    return text.str();
+  };
+  auto opened = endpoint->open(
+    {options.http_host, options.http_port},
+    {metrics, [this] { return is_open_ ? why_not_healthy(*dir_, *disk_) : ""; },
+     [this](bool all) { return is_open_ ? why_not_ready(all) : std::string{still_restoring}; },
+     [this] { return disk_->condition().text; }, order, [this] { return endpoint_->tls.load(); }});
   if (opened.ok()) {
     http_ = std::move(endpoint);
     endpoint_->http_port = http_->port();

@@ -68,10 +68,7 @@ status node::open_disk(const node_options& options) {
   return cipher_ ? status{} : open_audit_logs(options.data_dir);
 }
 
-status node::count_start(const node_options& options) {
-  effect change;
-  if (auto restored = restore(options, change); !restored.ok())
-    return restored;
+status node::count_start(const node_options& options, effect change) {
   incarnation own;
   if (auto read = read_incarnation(options, own, change); !read.ok())
     return read;
@@ -79,6 +76,8 @@ status node::count_start(const node_options& options) {
   if (auto ours = check_identity(*disk_, options, secrets_, own, cluster_start_, identity);
       !ours.ok())
     return ours;
+  if (auto fits = check_ignored_restore(options, own); !fits.ok())
+    return fits;
   if (options.clustered())
     dir_->incarnation = std::shared_ptr<const incarnation>{};
   else

@@ -138,12 +138,20 @@ int run_parleyd(int argc, char** argv) {
   if (auto opened = open_log(options); !opened.ok())
     give_up(opened);
   std::unique_ptr<parley::node> node;
-  if (auto started = parley::node::start(options, node); !started.ok())
+  // Tools that start one founder after the other wait for the addresses, or for the notification.
+  auto has_waited = false;
+  auto before_waiting = [&options, &has_waited](const parley::node& waiting) {
+    print_addresses(waiting, options);
+    notify_service_manager("READY=1\nSTATUS=in a cluster");
+    has_waited = true;
+  };
+  if (auto started = parley::node::start(options, node, before_waiting); !started.ok())
     give_up(started);
-  if (!options.dev.is_on)
-    print_addresses(*node, options);
-  else if (auto prepared = prepare_for_developer(*node, options); !prepared.ok())
+  if (auto prepared = options.dev.is_on ? prepare_for_developer(*node, options) : status{};
+      !prepared.ok())
     give_up(prepared);
+  if (!options.dev.is_on && !has_waited)
+    print_addresses(*node, options);
   log::info("event=started port={} data-dir={} sockets={}", node->port(), options.data_dir.string(),
             node->uses_io_uring() ? "io_uring" : "plain");
   // DO NOT CHANGE: an upgrade of the package restarts only a node that is "on its own".

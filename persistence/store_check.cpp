@@ -9,6 +9,7 @@
 #include "schema/peer/cluster_map.hpp"
 #include "schema/peer/raft_message.hpp"
 #include "schema/record.hpp"
+#include "schema/recovery.hpp"
 #include "schema/rows/message_row.hpp"
 #include "schema/tenants.hpp"
 
@@ -107,6 +108,7 @@ constexpr std::pair<char, decoder> node_decoders[] = {
   {'f', is_a<record::counter>},
   {'m', is_a<record::counter>},
   {'n', is_a<record::counter>},
+  {'o', [](std::string_view x) { return decode_restore_note(x).has_value(); }},
   {'p', [](std::string_view x) { return decode_cluster_map(x).has_value(); }},
   {'r', is_a<record::counter>},
   {'t', is_a<record::counter>},

@@ -148,6 +148,9 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
       verify @2;
       cancel @3;
       # Ends the jobs of this node, also a backup of the node alone. Answered with `facts`.
+      revokeAccess @4;
+      keepAccess @5;
+      # Both decide on the access that a restore to an earlier moment has brought back.
     }
   }
 
@@ -269,6 +272,8 @@ struct Command {
     # To a user.
     changeServiceToken @44 :ChangeServiceToken $as("change_service_token");
     # To the user `service`.
+    revokeAccess @45 :RevokeAccess $as("revoke_access");
+    # To a user, and only from nodes.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
@@ -291,6 +296,14 @@ struct Command {
     # Earlier tokens end. Otherwise a new one is made, and they stay valid.
     only @1 :UInt64;
     # The name of the one token that is to be replaced or ended; 0: any.
+  }
+
+  struct RevokeAccess {
+    # Ends access that a restore has brought back. schema/command.hpp explains the fields.
+    tokenHashes @0 :List(Data) $sparse;
+    revivedPassword @1 :Data $sparse;
+    laterPassword @2 :Data $sparse;
+    restored @3 :Int64;
   }
 
   struct EraseUnlisted {
@@ -328,6 +341,7 @@ struct Command {
       noteVerified @4;
       takeOver @5;
       noteTakeover @6;
+      noteReview @7;
     }
   }
 

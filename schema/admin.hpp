@@ -173,7 +173,7 @@ struct preview_change {
 
 /// Begins a job on this node, cancels its jobs, or asks how the last one stands.
 struct cluster_backup {
-  enum class verb : uint16_t { ask, create, verify, cancel };
+  enum class verb : uint16_t { ask, create, verify, cancel, revoke_access, keep_access };
 
   verb what = verb::ask;
   backup_plan plan{}; ///< Without a target the schedule's plan is taken.

@@ -43,6 +43,8 @@ struct ShardIndex {
   pieces @0 :List(Text);
   # The names of Pieces, in the order of their keys.
   files @1 :List(File);
+  deltas @2 :List(Text) $sparse;
+  # The names of Pieces that replace or delete rows of `pieces`. From format 13 on.
 
   struct File {
     hash @0 :Data;
@@ -80,6 +82,52 @@ struct Shipment {
     file @0 :ShardIndex.File;
     name @1 :Text;
   }
+}
+
+struct RestorePath {
+  # How a state is rebuilt from a target. schema/recovery.hpp explains the fields of this and the next three.
+  author @0 :UInt64;
+  backupTime @1 :Int64;
+  legs @2 :List(Leg) $sparse;
+
+  struct Leg {
+    incarnation @0 :UInt64;
+    after @1 :UInt64;
+    last @2 :UInt64;
+    beat @3 :UInt64;
+  }
+}
+
+struct Timeline {
+  deployment @0 :Data;
+  parent @1 :UInt64;
+  moment @2 :Int64;
+  began @3 :Int64;
+  path @4 :RestorePath;
+}
+
+struct AccessReview {
+  findings @0 :List(Finding) $sparse;
+  gaps @1 :List(Text) $sparse;
+
+  struct Finding {
+    what @0 :UInt8;
+    user @1 :Text $sparse;
+    name @2 :Text $sparse;
+    hash @3 :Data $sparse;
+    laterHash @4 :Data $sparse;
+    until @5 :Int64;
+  }
+}
+
+struct RestoreNote {
+  # A row of the node that was restored.
+  moment @0 :Int64;
+  target @1 :Text $sparse;
+  lastTimeline @2 :UInt64;
+  path @3 :RestorePath;
+  review @4 :AccessReview;
+  namedTime @5 :Int64;
 }
 
 struct ShippingState {

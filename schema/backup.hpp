@@ -52,6 +52,7 @@ struct backup_manifest {
 struct shard_index {
   std::vector<std::string> pieces{};
   std::vector<file_ref> files{};
+  std::vector<std::string> deltas{}; ///< Pieces that replace or delete rows of `pieces`.
 };
 
 struct backup_piece {

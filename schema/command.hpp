@@ -217,7 +217,7 @@ struct test_push {
 
 // -- operators' keys and cluster backups ------------------------------------------------------
 
-/// To every shard, as a change of webhooks. Only nodes give the last two orders.
+/// To every shard, as a change of webhooks. Only nodes give the orders that note something.
 struct change_operations {
   enum class verb : uint16_t {
     add_operator,
@@ -226,7 +226,8 @@ struct change_operations {
     note_backup,
     note_verified,
     take_over,
-    note_takeover
+    note_takeover,
+    note_review
   };
 
   verb what = verb::add_operator;
@@ -263,14 +264,21 @@ struct change_service_token {
   uint64_t only = 0; ///< The token_name() of the one that is to be replaced or ended; 0: any.
 };
 
-using command_body =
-  one_of<std::variant<inspect_state, inspect_message, passivate, lock_account, reset_password,
-                      disconnect_devices, dissolve, add_key, remove_key, close_for_good,
-                      erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
-                      decide_case, keep_case, suspend_account, read_case_file, change_webhook,
-                      copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
-                      erase_unlisted, change_push, show_push, test_push, change_operations,
-                      resolve_name, show_setup, explain_delivery, change_service_token>>;
+/// To a user, and only from nodes: ends access that a restore has brought back.
+struct revoke_access {
+  std::vector<std::string> token_hashes{}; ///< Of API keys and devices.
+  std::string revived_password{};          ///< If the password still has this hash ...
+  std::string later_password{};            ///< ... it gets this one, ...
+  time_us restored = 0;                    ///< ... and devices that were added since then end.
+};
+
+using command_body = one_of<std::variant<
+  inspect_state, inspect_message, passivate, lock_account, reset_password, disconnect_devices,
+  dissolve, add_key, remove_key, close_for_good, erase_messages, erase_user, erase_file,
+  count_erasures, list_cases, show_case, decide_case, keep_case, suspend_account, read_case_file,
+  change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
+  erase_unlisted, change_push, show_push, test_push, change_operations, resolve_name, show_setup,
+  explain_delivery, change_service_token, revoke_access>>;
 extern template struct one_of<command_body::variant>;
 
 struct command {

@@ -681,6 +681,8 @@ struct Event $json("WebhookEvent") $tag("type") {
     # A member has not read a message by the time of its reminder.
     timerRefused @37 :RefusalData $json("timer.refused");
     # A scheduled message was refused when it was due.
+    deploymentRestored @38 :RestoreData $json("deployment.restored");
+    # A restored deployment has taken over. Only webhooks that name this type get it.
   }
 }
 
@@ -874,6 +876,14 @@ struct RefusalData {
 struct TenantData {
   # The tenant that an event is about.
   tenant @0 :Text;
+  people @1 :List(Client.ServerFrame.UserProfile) $optional;
+  # The list is always empty.
+}
+
+struct RestoreData {
+  # A takeover by a restored deployment.
+  moment @0 :Int64;
+  # The restore point, in microseconds since 1970. Later changes and their events were undone.
   people @1 :List(Client.ServerFrame.UserProfile) $optional;
   # The list is always empty.
 }

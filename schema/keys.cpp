@@ -489,6 +489,10 @@ key restored() {
   return node_key('b');
 }
 
+key restore_note() {
+  return node_key('o');
+}
+
 key agreed_format() {
   return node_key('a');
 }

@@ -79,6 +79,7 @@
 //                | 'f' | 'a' | 'n'                       Counter (format, agreed one, starts)
 //                | 'c'                                   NodeIdentity
 //                | 'r' | 'b'                             Counter (a restore has begun: 1; its backup's time)
+//                | 'o'                                   RestoreNote
 //                | 'w' | 'm'                             Counter (the log's position and mark)
 //                | 'p'                                   ClusterMap
 //                | 'd'                                   the node's deployment: 16 bytes
@@ -314,6 +315,9 @@ key old_tokens_until();
 /// The mark that a restore has not ended, and the time of the cluster backup that it loaded.
 key restoring();
 key restored();
+
+/// The restore_note of a node that was restored from a backup target.
+key restore_note();
 
 /// The last record of the store's log whose rows are in RocksDB, and the mark that all records
 /// of that log begin with.

@@ -80,6 +80,14 @@ struct takeover {
   friend bool operator==(const takeover&, const takeover&) = default;
 };
 
+/// A restore to `moment` from a target that had a later state, that of `until`.
+struct rollback {
+  time_us moment = 0;
+  time_us until = 0;
+
+  friend bool operator==(const rollback&, const rollback&) = default;
+};
+
 /// The settings that a cluster's operators share. They stand in the row of webhooks.
 struct operations {
   std::vector<operator_key> operators{};
@@ -90,6 +98,7 @@ struct operations {
   job_failure verify_failure{};
   time_us restored_from = 0; ///< The time of the cluster backup that the data last came from.
   parley::takeover takeover{};
+  std::vector<rollback> unreviewed{}; ///< No operator has decided on the access that they revived.
 
   friend bool operator==(const operations&, const operations&) = default;
 };

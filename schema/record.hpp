@@ -117,6 +117,10 @@ inline constexpr uint16_t format_with_term_blocks = 13;
 /// Nodes that cannot read this one lack the feature `exact_list`, and the index of lists.
 inline constexpr uint16_t format_with_list_index = 13;
 
+/// Nodes that cannot read this one ignore the deltas of a cluster backup, and the ids of timers'
+/// events.
+inline constexpr uint16_t format_with_timelines = 13;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.

@@ -62,6 +62,12 @@ struct Operations {
   verifyFailure @5 :Failure;
   restoredFrom @6 :Int64;
   takeover @7 :Takeover $sparse;
+  unreviewed @8 :List(Rollback) $sparse;
+
+  struct Rollback {
+    moment @0 :Int64;
+    until @1 :Int64;
+  }
 
   struct Takeover {
     asked @0 :Bool;
@@ -201,4 +207,6 @@ struct Event $rule("has_known_type") {
   # An AdminReply with facts; none if the event is in a conversation.
   status @3 :UInt16;
   refused @4 :Int64;
+  timer @5 :UInt64;
+  # Identifies the timer that caused it; 0: none did.
 }

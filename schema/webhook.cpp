@@ -69,7 +69,10 @@ std::optional<feed_cursor> feed_cursor::from(std::string_view bytes) {
   return feed_cursor{{x[0], x[1]}, x[2], x[3], x[4], static_cast<time_us>(x[5])};
 }
 
-std::string event_id(event_source of, uint64_t number, time_us time, time_us restored) {
+std::string event_id(event_source of, uint64_t number, time_us time, time_us restored,
+                     uint64_t timer) {
+  if (timer != 0)
+    return in_hex(of) + "/timer/" + in_hex(timer);
   auto kind = (number & event_of_log) != 0      ? "/log/"
               : (number & event_of_person) != 0 ? "/user/"
               : (number & event_of_loss) != 0   ? "/lost/"

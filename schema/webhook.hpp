@@ -136,6 +136,7 @@ struct stored_event {
   facts what{};        ///< None if the event is in a conversation.
   uint16_t status = 0; ///< With which the receiver has refused it ...
   time_us refused = 0; ///< ... then.
+  uint64_t timer = 0;  ///< Identifies the timer that caused it; 0: none did.
 };
 
 // What tells an event from others of its source: a seq, or with one of these bits something else.
@@ -146,7 +147,9 @@ inline constexpr uint64_t event_of_loss = uint64_t{1} << 61;   ///< The first se
 
 /// As receivers see it: SOURCE/SEQ, SOURCE/log/ENTRY, SOURCE/user/TIME or SOURCE/lost/SEQ.
 /// A restore gives numbers out a second time, so an event after `restored` has /TIME behind that.
-std::string event_id(event_source of, uint64_t number, time_us time, time_us restored);
+/// The event of a timer is SOURCE/timer/TIMER, also if the timer fires again after a restore.
+std::string event_id(event_source of, uint64_t number, time_us time, time_us restored,
+                     uint64_t timer = 0);
 
 frame encode(const std::vector<webhook_place>& xs);
 frame encode(const stored_event& x);

@@ -452,6 +452,7 @@ void admin_query_state::ask(const admin::make_backup& x) {
 }
 
 void admin_query_state::ask(const admin::compact&) {
+  ++endpoint_->backups->compactions;
   self->send(endpoint_->archiver, merge_files{});
   answer(facts{{"merging", true}});
 }

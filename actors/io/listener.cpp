@@ -2,6 +2,7 @@
 
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
+#include "schema/limits/backups.hpp"
 
 namespace parley {
 
@@ -23,6 +24,15 @@ void listener_state::accept(const caf::io::new_connection_msg& x) {
     self->close(x.handle);
 }
 
+void listener_state::open_when_ready() {
+  if (!accepting_)
+    return;
+  if (dir->holds_clients)
+    return self->delayed_send(self, limits::held_clients_checked_every, tick{});
+  // typed_broker::add_tcp_doorman takes a socket for a port in CAF 0.17.6.
+  self->add_doorman(socket);
+}
+
 void listener_state::stop() {
   accepting_ = false;
   self->close_all();
@@ -34,11 +44,12 @@ listener_actor::behavior_type listener(broker_of<listener_actor, listener_state>
   self->state.dir = std::move(dir);
   self->state.thread = thread;
   self->state.behind_proxy = behind_proxy;
-  // typed_broker::add_tcp_doorman takes a socket for a port in CAF 0.17.6.
-  self->add_doorman(socket);
+  self->state.socket = socket;
+  self->state.open_when_ready();
   return {
     [self](const caf::io::new_connection_msg& x) { self->state.accept(x); },
     [](const caf::io::acceptor_closed_msg&) { log::info("event=listener-closed"); },
+    [self](tick) { self->state.open_when_ready(); },
     [self](drain) { self->state.stop(); },
   };
 }

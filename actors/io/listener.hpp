@@ -14,8 +14,9 @@ namespace parley {
 /// own I/O thread. Every such thread has one; they share the port.
 ///
 /// Lifecycle: spawned by the composition root when everything behind it is
-/// there. On `drain` it stops accepting. What comes beyond directory::connections_max is
-/// closed: by its session, which says why, or if there are many of them by the listener.
+/// there. It begins to accept once no takeover holds clients back, and stops on `drain`. What comes
+/// beyond directory::connections_max is closed: by its session, which says why, or if there are
+/// many of them by the listener.
 struct listener_state {
   static constexpr const char* name = "listener";
 
@@ -23,11 +24,13 @@ struct listener_state {
     // nop
   }
 
+  void open_when_ready();
   void accept(const caf::io::new_connection_msg& x);
   void stop();
 
   listener_actor::broker_pointer self;
   directory_ptr dir;
+  caf::io::network::native_socket socket = -1;
   size_t thread = 0;         ///< Index of its own.
   bool behind_proxy = false; ///< It takes HTTP and WebSocket only.
 

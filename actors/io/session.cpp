@@ -296,9 +296,13 @@ std::string_view session_state::user() const {
 
 void session_state::audit(const core::login_attempts::line& x) {
   auto& actor = core->who().actor;
-  parley::audit("event={} user={} by={} from={} session={} outcome={}", x.what, x.user,
-                actor.empty() ? user() : std::string_view{actor}, from(), id_.value,
-                x.outcome == ec::none ? "done" : name_of(x.outcome));
+  auto by = actor.empty() ? user() : std::string_view{actor};
+  auto outcome = x.outcome == ec::none ? "done" : name_of(x.outcome);
+  if (x.tenant.empty())
+    return parley::audit("event={} user={} by={} from={} session={} outcome={}", x.what, x.user, by,
+                         from(), id_.value, outcome);
+  parley::audit("event={} user={} by={} from={} session={} outcome={} tenant={}", x.what, x.user,
+                by, from(), id_.value, outcome, x.tenant);
 }
 
 bool session_state::traces() const {

@@ -4,6 +4,7 @@
 #include "actors/carry.hpp"
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/trace.hpp"
+#include "persistence/backup/changed_keys.hpp"
 #include "schema/limits/engine.hpp"
 
 #include <caf/actor_cast.hpp>
@@ -85,7 +86,7 @@ void journal_state::flush() {
   if (std::exchange(awaited_, false) && oldest_.count() != 0)
     dir->meters.took(stage::journal, begun - oldest_);
   dir->journal_gauges.begin_write(begun);
-  auto done = behind_.empty() ? status{} : disk->write_behind(behind_);
+  auto done = behind_.empty() ? status{} : write_behind();
   if (done.ok() && !batch_.empty())
     done = write(batch_, space);
   if (done.code == ec::storage_full)
@@ -107,8 +108,14 @@ void journal_state::flush() {
   writers_.clear();
 }
 
+status journal_state::write_behind() const {
+  changed_keys::write_scope tracked{dir->changed_rows.get(), behind_};
+  return disk->write_behind(behind_);
+}
+
 /// In a cluster the replicas fill the backlog, when a majority has an entry.
 status journal_state::write(std::span<const effect> batch, store::space from) const {
+  changed_keys::write_scope tracked{dir->changed_rows.get(), batch};
   return dir->replicas.empty() ? dir->backlog->write(*disk, batch, from) : disk->write(batch, from);
 }
 

@@ -56,6 +56,7 @@ private:
   void flush_soon(std::chrono::microseconds sent_at);
   void flush_late();
   void note_expired_rows(const effect& x) const;
+  status write_behind() const;
   status write(std::span<const effect> batch, store::space from) const;
   void write_what_frees();
   void note(const status& done);

@@ -90,6 +90,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} was restored, and is neither a copy nor has taken over"
           description: "If it replaces the original, run `parleyctl backup take-over`. If it runs beside the original, restore into an empty directory with `--restore-as copy`. See docs/operate/backups.md#a-restore-that-says-neither."
+      - alert: ParleyRestoreUnreviewed
+        expr: parley_restore_unreviewed > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} was restored to an earlier moment, so revoked keys may work again"
+          description: "`parleyctl backup review` lists them. Give `--revoke` to end that access again, or `--accept` to keep it. See docs/operate/recovery.md#review-access."
       - alert: ParleySettingsDiffer
         expr: parley_settings_differ > 0
         for: 1h

@@ -17,6 +17,10 @@ std::string name_of_backup_key(const std::string& key) {
 
 } // namespace
 
+const restore_note* backup_context::note_of(const standing& x) const {
+  return restored && restored->moment == x.self.restored_from ? restored.get() : nullptr;
+}
+
 object_place backup_context::place_of(const std::string& target, const std::string& writing) const {
   auto keys = key.get();
   if (auto at = std::ranges::find(keys, writing, name_of_backup_key); at != keys.end())
@@ -45,11 +49,7 @@ status backup_context::admit(const admin::backup_step& x) const {
 part_reader backup_context::open_file(shard_id shard, const file_ref& file, std::once_flag& fetched,
                                       const std::stop_token& stop) const {
   if (!files->has(file) && bucket)
-    return [from = bucket, shard, file, copy = std::string{}](uint64_t part,
-                                                              std::string& bytes) mutable {
-      auto found = copy.empty() ? from->find(shard, file, copy) : status{};
-      return found.ok() ? from->get(copy, file, part, bytes) : found;
-    };
+    return parts_in_bucket(*bucket, shard, file);
   if (!files->has(file) && local.fetch_files)
     std::call_once(fetched, [this, &stop] {
       for (auto has_ended = local.fetch_files();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "persistence/backup/cluster/timelines.hpp"
 #include "persistence/backup/node/backup_writer.hpp"
 #include "persistence/objects/file_bucket.hpp"
 #include "schema/admin.hpp"
@@ -16,6 +17,15 @@ struct backup_context {
   std::shared_ptr<file_bucket> bucket; ///< Null without --files.
   s3_options s3;
   shared_keys key; ///< Empty without --backup-key.
+
+  /// Null unless this node was restored from a target.
+  std::shared_ptr<const restore_note> restored{};
+
+  /// The node has run since it was restored, so its backlog counts from the restored state.
+  bool is_first_start = false;
+
+  /// Returns the note of the restore that began this incarnation, or null.
+  const restore_note* note_of(const standing& x) const;
 
   /// The place has the keys of this moment. If one has the name `writing`, it comes first, so that
   /// all nodes write a backup with one key.

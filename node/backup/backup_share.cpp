@@ -6,17 +6,28 @@
 #include "schema/limits/backups.hpp"
 
 #include <atomic>
+#include <ctime>
 #include <optional>
 #include <thread>
 #include <utility>
 
 namespace parley {
 
+namespace {
+
+std::chrono::nanoseconds cpu_time_of_thread() {
+  timespec now{};
+  ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
+  return std::chrono::seconds{now.tv_sec} + std::chrono::nanoseconds{now.tv_nsec};
+}
+
+} // namespace
+
 /// Uploads the shards of one snapshot on a few threads.
 class backup_share::upload {
 public:
-  upload(const backup_context& context, const admin::backup_step& order)
-      : context_(context), id_(order.id), plan_(order.plan),
+  upload(const backup_context& context, shard_layouts& layouts, const admin::backup_step& order)
+      : context_(context), layouts_(layouts), id_(order.id), plan_(order.plan), key_(order.key),
         place_(context.place_of(plan_.target, order.key)), kept_(context.files->keep_all()),
         pace_(plan_.rate, stop_.get_token()) {
     part_.results.resize(shard_count);
@@ -34,11 +45,15 @@ public:
     stop_.request_stop();
   }
 
-  void take_moment(shard_set shards) {
+  /// Releases before format 13 would restore a backup without its deltas.
+  void take_moment(shard_set shards, const directory& dir) {
     if (moment_)
       return;
     part_.shards = shards;
-    moment_ = context_.local.rows->snapshot();
+    auto has_deltas = dir.agreed_format >= record::format_with_timelines;
+    auto taken = dir.changed_rows->take(*context_.local.rows, has_deltas ? shards : shard_set{});
+    history_ = layouts_.begin(plan_.target + "\n" + key_, taken, wall_clock());
+    moment_ = std::move(taken.rows);
   }
 
   /// Begins at the first call.
@@ -67,22 +82,42 @@ private:
       },
       [this](uint64_t read, uint64_t uploaded) { return count(read, uploaded); },
       plan_.allow_missing_files,
-      [](const std::string& why) { log::warn("event=backup-object-replaced text={}", why); }};
+      [](const std::string& why) { log::warn("event=backup-object-replaced text={}", why); },
+      [this](const std::function<status()>& check) { return measure(check); }};
     status done;
     for (size_t i = 0; done.ok() && (i = next_shard_++) < shard_count;) {
       shard_backup result;
       if (part_.shards[i])
-        done = upload_shard(from, {static_cast<uint8_t>(i)}, *target_, result);
+        done = upload_one(from, {static_cast<uint8_t>(i)}, result);
       std::lock_guard lock{mutex_};
       part_.results[i] = std::move(result);
     }
     std::lock_guard lock{mutex_};
-    --running_;
+    if (--running_ == 0 && done.ok() && failure_.ok())
+      log::info("event=backup-share-uploaded shards={} uploaded={} check-cpu-ms={}",
+                part_.shards.count(), part_.uploaded, checks_took_ / std::chrono::milliseconds{1});
     if (done.ok() || !failure_.ok())
       return;
     // `retry` would have the attempt repeated, but the target's requests were repeated already.
     failure_ = {done.code == ec::retry ? ec::storage_failed : done.code, done.text};
     cancel();
+  }
+
+  status upload_one(const upload_source& from, shard_id shard, shard_backup& out) {
+    shard_layout layout;
+    auto done = upload_shard(from, shard, history_.shards[shard.value], *target_, out, layout);
+    if (done.ok())
+      layouts_.keep(history_.number, shard, std::move(layout));
+    return done;
+  }
+
+  status measure(const std::function<status()>& check) {
+    auto began = cpu_time_of_thread();
+    auto done = check();
+    auto took = cpu_time_of_thread() - began;
+    std::lock_guard lock{mutex_};
+    checks_took_ += took;
+    return done;
   }
 
   status count(uint64_t read, uint64_t uploaded) {
@@ -95,13 +130,16 @@ private:
   }
 
   const backup_context& context_;
+  shard_layouts& layouts_;
   uint64_t id_;
   backup_plan plan_;
+  std::string key_; ///< Its name.
   object_place place_;
   std::shared_ptr<const void> kept_;
   std::stop_source stop_;
   backup_pace pace_;
   std::unique_ptr<const row_view> moment_;
+  shard_layouts::attempt history_;
   std::unique_ptr<backup_target> target_;
   std::once_flag fetched_;
   std::atomic<size_t> next_shard_{0};
@@ -109,11 +147,13 @@ private:
   std::mutex mutex_;
   admin::backup_part part_;
   status failure_;
+  std::chrono::nanoseconds checks_took_{};
   size_t running_ = 0;
   std::vector<std::jthread> threads_; ///< They end before the other members.
 };
 
-backup_share::backup_share(backup_context context) : context_(std::move(context)) {
+backup_share::backup_share(backup_context context, directory& dir)
+    : context_(std::move(context)), dir_(dir) {
   // nop
 }
 
@@ -128,7 +168,7 @@ status backup_share::take(const admin::backup_step& x, admin::backup_part& part)
     return {ec::retry, "it has restarted, or has given this backup up"};
   asked_at_ = std::chrono::steady_clock::now();
   if (x.what == verb::hold)
-    current_->take_moment(part.shards);
+    current_->take_moment(part.shards, dir_);
   if (x.what == verb::drop)
     drop();
   return x.what == verb::copy ? current_->go_on(part) : status{};
@@ -138,7 +178,7 @@ status backup_share::prepare(const admin::backup_step& x) {
   if (auto usable = context_.admit(x); !usable.ok())
     return usable;
   drop();
-  current_ = std::make_unique<upload>(context_, x);
+  current_ = std::make_unique<upload>(context_, layouts_, x);
   asked_at_ = std::chrono::steady_clock::now();
   return {};
 }

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "actors/directory.hpp"
 #include "node/backup/backup_context.hpp"
+#include "persistence/backup/cluster/shard_layout.hpp"
 #include "schema/admin.hpp"
 
 #include <chrono>
@@ -18,7 +20,7 @@ namespace parley {
 /// the destructor blocks. Any thread.
 class backup_share {
 public:
-  explicit backup_share(backup_context context);
+  backup_share(backup_context context, directory& dir);
   ~backup_share();
 
   /// `part.shards` comes with the shards that this node leads, or has held.
@@ -34,6 +36,8 @@ private:
   void drop();
 
   backup_context context_;
+  directory& dir_;
+  shard_layouts layouts_;
   std::mutex mutex_;
   std::unique_ptr<upload> current_;
   std::vector<std::unique_ptr<upload>> dropped_;

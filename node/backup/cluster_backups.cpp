@@ -35,8 +35,17 @@ void show_backup(const made_backup& x, admin::backup_status& on) {
 
 cluster_backups::cluster_backups(backup_context context, admin_endpoint_ptr endpoint)
     : context_(std::move(context)), endpoint_(std::move(endpoint)), dir_(*endpoint_->dir),
-      share_(context_), shipping_(context_, dir_) {
+      share_(context_, dir_), shipping_(context_, dir_), review_(context_, endpoint_) {
   // nop
+}
+
+status cluster_backups::begin(admin::cluster_backup job) {
+  if (job.what == job_verb::revoke_access || job.what == job_verb::keep_access)
+    return review_.decide(job.what == job_verb::revoke_access);
+  auto schedule = dir_.operations().schedule;
+  auto is_extra = schedule.keep != 0 && job.plan.keep == 0
+                  && (job.plan.target.empty() || job.plan.target == schedule.target);
+  return begin_job(std::move(job), is_extra ? cause::extra_order : cause::order);
 }
 
 status cluster_backups::begin_job(admin::cluster_backup job, cause why) {
@@ -50,7 +59,7 @@ status cluster_backups::begin_job(admin::cluster_backup job, cause why) {
   if (job.plan.target.empty())
     return {ec::malformed, "there is no schedule: name a target"};
   // A scheduled job meets the same error on its thread, and notes it there.
-  if (auto usable = context_.check(job.plan.target); !usable.ok() && why == cause::order)
+  if (auto usable = context_.check(job.plan.target); !usable.ok() && is_order(why))
     return usable;
   std::lock_guard lock{mutex_};
   if (stopped_.stop_requested())
@@ -118,6 +127,7 @@ void cluster_backups::look_after() {
 
 void cluster_backups::stop() {
   lead_.reset();
+  review_.stop();
   std::unique_lock lock{mutex_};
   stopped_.request_stop();
   auto ending = std::move(job_);
@@ -157,7 +167,7 @@ void cluster_backups::run(const admin::cluster_backup& job, cause why,
   else if (!done.ok())
     log::error("event=backup-failed text={}", done.text);
   // Another job notes its own result. The schedule needs a cancelled job's note for its pause.
-  if (!done.ok() && done.code != ec::conflict && (!is_cancelled || why != cause::order))
+  if (!done.ok() && done.code != ec::conflict && (!is_cancelled || !is_order(why)))
     note({.what = verifies ? change_operations::verb::note_verified
                            : change_operations::verb::note_backup,
           .failure = done.text});
@@ -212,6 +222,8 @@ status cluster_backups::create(const backup_plan& plan, cause why, backup_target
     if (done.ok())
       log::warn("event=backup-skipped text={}", damage);
   if (done.ok())
+    done = hold_timeline(target, claim_in(plan.target, *by, context_.note_of(*by)), {});
+  if (done.ok())
     done = take_with_retries(plan, stop, taken);
   auto& manifest = taken.manifest;
   for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
@@ -221,7 +233,7 @@ status cluster_backups::create(const backup_plan& plan, cause why, backup_target
   }
   if (!done.ok())
     return done;
-  manifest.extra = why == cause::new_chain;
+  manifest.extra = why == cause::new_chain || why == cause::extra_order;
   manifest.format = dir_.format;
   manifest.deployment = by->deployment;
   manifest.incarnation = by->self;
@@ -260,20 +272,19 @@ void cluster_backups::drop_old(const backup_plan& plan, const standing& by,
 
 status cluster_backups::verify(const backup_plan& plan, backup_target& target,
                                const std::stop_token& stop) {
-  stored_backup newest{target, {}};
-  std::vector<std::string> damaged;
-  if (auto read = choose_restore({}, newest, damaged); !read.ok())
-    return read;
-  if (!damaged.empty())
-    return {ec::file_damaged, damaged.front() + ": make a new backup"};
-  auto made = summary_of(newest.manifest, plan.target);
-  made.time = newest.backup_time;
+  stored_backup newest;
+  made_backup made;
   auto& board = *endpoint_->cluster_backups;
-  board.write([&made](admin::backup_status& x) { show_backup(made, x); });
   backup_pace pace{plan.rate, stop};
-  auto done = verify_backup(newest, context_.local.data_dir / "verifying", [&](uint64_t bytes) {
+  auto count = [&board, &pace](uint64_t bytes) {
     board.write([bytes](admin::backup_status& x) { x.done += bytes; });
     return pace.pay(bytes);
+  };
+  auto done = verify_backup(target, {}, context_.local.data_dir / "verifying", newest, [&] {
+    made = summary_of(newest.manifest, plan.target);
+    made.time = newest.path.backup_time;
+    board.write([&made](admin::backup_status& x) { show_backup(made, x); });
+    return restore_progress{count};
   });
   if (!done.ok())
     return done;

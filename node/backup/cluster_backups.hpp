@@ -3,6 +3,7 @@
 #include "actors/admin_endpoint.hpp"
 #include "node/backup/backup_rounds.hpp"
 #include "node/backup/backup_share.hpp"
+#include "node/backup/revived_access.hpp"
 #include "node/backup/shipping_lead.hpp"
 #include "node/backup/shipping_share.hpp"
 #include "persistence/backup/cluster/backup_target.hpp"
@@ -30,9 +31,7 @@ public:
   }
 
   /// Returns at once; the endpoint's board shows how the job goes. Any thread.
-  status begin(admin::cluster_backup job) {
-    return begin_job(std::move(job), cause::order);
-  }
+  status begin(admin::cluster_backup job);
 
   /// Ends the job that this node leads. Returns `no_request` if there is none. Any thread.
   status cancel();
@@ -45,6 +44,10 @@ public:
     return shipping_.state_at(dir_.operations().schedule.target);
   }
 
+  const revived_access& review() const noexcept {
+    return review_;
+  }
+
   /// Once a second.
   void look_after();
 
@@ -52,7 +55,12 @@ public:
   void stop();
 
 private:
-  enum class cause : uint8_t { order, schedule, new_chain };
+  /// An `extra_order` is one beside a schedule with --keep, and displaces none of its backups.
+  enum class cause : uint8_t { order, extra_order, schedule, new_chain };
+
+  static bool is_order(cause x) noexcept {
+    return x == cause::order || x == cause::extra_order;
+  }
 
   void lead_shipping(const backup_plan& schedule);
   status begin_job(admin::cluster_backup job, cause why);
@@ -71,6 +79,7 @@ private:
   directory& dir_;
   backup_share share_;
   shipping_share shipping_;
+  revived_access review_;
   std::optional<shipping_lead> lead_; ///< Only the thread of look_after() and stop() uses it.
   std::atomic<uint64_t> attempt_{0};  ///< The id of this node's own attempt.
   std::chrono::steady_clock::time_point scheduled_at_;

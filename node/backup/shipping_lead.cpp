@@ -2,7 +2,7 @@
 
 #include "actors/log.hpp"
 #include "node/backup/backup_schedule.hpp"
-#include "persistence/backup/cluster/restore_point.hpp"
+#include "node/backup/end_if_fenced.hpp"
 #include "persistence/objects/pause.hpp"
 #include "persistence/secrets.hpp"
 
@@ -13,17 +13,19 @@ namespace parley {
 shipping_lead::shipping_lead(const backup_context& context, directory& dir, step_asker ask,
                              std::string target, uint64_t term, const shipping_state& known)
     : context_(context), dir_(dir), ask_(std::move(ask)), target_(std::move(target)), term_(term),
-      state_{.shipped = known.shipped}, beat_(first_beat_of(term)),
+      shipper_(term, known.shipped, context.restored && context.is_first_start, {}),
+      beat_(first_beat_of(term)),
       complete_at_(std::chrono::steady_clock::now() - std::chrono::milliseconds{known.lag_ms}),
       thread_([this](const std::stop_token& stop) { run(stop); }) {
   // nop
 }
 
 void shipping_lead::run(const std::stop_token& stop) {
+  stop_ = stop;
   std::stop_callback ends_requests{stop, [this] { kept_.stop(); }};
   dir_.backlog->raise_beat(beat_);
-  for (status found; !(found = find_last_shipment()).ok();) {
-    report(found);
+  for (status begun; !(begun = begin()).ok();) {
+    report(begun);
     is_starting_ = false;
     if (!pause_for(limits::shipment_every, stop))
       return;
@@ -38,48 +40,41 @@ void shipping_lead::run(const std::stop_token& stop) {
       continue;
     beat_ = seen;
     auto has_tried_enough = moments.size() >= limits::backup_attempts;
-    auto done = ship(std::move(moments), stop);
-    beats.forget_up_to(state_.beat);
+    auto done = ship(std::move(moments));
+    beats.forget_up_to(shipper_.state().beat);
     report(done);
     if (done.code != ec::retry || has_tried_enough)
       is_starting_ = false;
   }
 }
 
-/// A single node has lost the count of its writes, and a damaged shipment ends its chain. Then the
-/// state stays empty, which the first cut takes for a gap.
-status shipping_lead::find_last_shipment() {
+status shipping_lead::prepare(std::shared_ptr<backup_target>& target, shipping_inputs& inputs) {
+  using namespace std::chrono;
   auto by = dir_.standing();
   if (!by)
     return {ec::retry, "this node has not joined its cluster yet"};
+  auto known = dir_.operations();
+  inputs = {claim_in(target_, *by, context_.note_of(*by)),
+            dir_.format,
+            read_hex(context_.local.data_dir / "service.token").value_or(""),
+            newest_backup_in(known),
+            known.verify_failure.time,
+            duration_cast<microseconds>(steady_clock::now().time_since_epoch())};
+  return kept_.open(context_.place_of(target_), target);
+}
+
+status shipping_lead::begin() {
   std::shared_ptr<backup_target> target;
-  std::vector<std::string> unused;
-  std::vector<shipment_name> all;
+  shipping_inputs inputs;
+  uint64_t last_beat = 0;
   auto done = context_.check(target_);
   if (done.ok())
-    done = kept_.open(context_.place_of(target_), target);
+    done = prepare(target, inputs);
   if (done.ok())
-    done = target->admit(*by, unused);
+    done = shipper_.begin(*target, inputs, last_beat);
   if (done.ok())
-    done = shipments::list(*target, by->self.id, all);
-  if (!done.ok() || all.empty())
-    return done;
-  auto& name = all.back();
-  if (name.beat >= first_beat_of(term_ + 1))
-    return {
-      ec::retry,
-      target_
-        + " has changes of a later leader of shard 0; if that lasts, these nodes run on old copies of their disks: schedule a new target"};
-  dir_.backlog->raise_beat(name.beat);
-  if (name.beat < first_beat_of(1))
-    return {};
-  shipment last;
-  if (done = shipments::read(*target, name, last); !done.ok())
-    return is_damage_in_backup(done) ? status{} : done;
-  chain_ = last.chain;
-  state_.beat = name.beat;
-  state_.positions = std::move(last.positions);
-  return {};
+    dir_.backlog->raise_beat(last_beat);
+  return done;
 }
 
 bool shipping_lead::is_due(uint64_t beat) const {
@@ -88,131 +83,70 @@ bool shipping_lead::is_due(uint64_t beat) const {
          || std::chrono::seconds{beat - beat_} >= limits::shipment_every;
 }
 
-status shipping_lead::ship(std::vector<beat_moment> moments, const std::stop_token& stop) {
+status shipping_lead::ship(std::vector<beat_moment> moments) {
   auto began = std::chrono::steady_clock::now();
-  shipment next{.chain = chain_, .moments = std::move(moments)};
-  std::vector<node_id> busy;
-  auto has_gap = false;
+  auto is_first = shipper_.state().beat == beat_of_restored_state;
   std::shared_ptr<backup_target> target;
-  auto done = kept_.open(context_.place_of(target_), target);
+  shipping_inputs inputs;
+  auto done = prepare(target, inputs);
   if (done.ok())
-    done = cut(next, busy, has_gap, stop);
-  if (has_gap)
-    next.chain = beat_;
-  else if (done.ok())
-    done = collect(busy, next, stop);
-  auto is_idle = !has_gap && busy.empty() && !has_tail_
-                 && std::chrono::seconds{beat_ - state_.beat} < limits::idle_shipment_every;
-  if (done.ok() && !is_idle)
-    done = write(next, *target);
-  if (done.ok())
-    done = look_for_backup(*target);
-  if (!done.ok() || !backup_)
-    return done;
-  complete_at_ = began;
-  state_.shipped = state_.beat > backup_->beat ? written_ : backup_->time;
-  return {};
+    done = shipper_.ship(*target, *this, inputs, std::move(moments));
+  if (shipper_.state().beat == beat_ && (has_gap_ || is_first))
+    log::info("event=shipping-begins target={}", target_);
+  if (done.ok() && shipper_.is_anchored())
+    complete_at_ = began;
+  return done;
 }
 
-/// Sets `busy` to the nodes that have changes.
-status shipping_lead::cut(shipment& next, std::vector<node_id>& busy, bool& has_gap,
-                          const std::stop_token& stop) {
-  while (dir_.backlog->is_writing_before(beat_))
-    if (!pause_for(limits::shipment_looks_every, stop))
+status shipping_lead::cut(uint64_t beat, shipping_cut& out) {
+  while (dir_.backlog->is_writing_before(beat))
+    if (!pause_for(limits::shipment_looks_every, stop_))
       return {ec::stopping, {}};
   node_parts parts;
   auto asked = ask(verb::cut, {}, parts);
-  next.positions.resize(shard_count);
+  auto& shipped = shipper_.state().positions;
+  busy_.clear();
   for (auto& [node, part] : parts) {
     if (part.share.positions.size() != shard_count)
       continue;
-    has_gap = has_gap || part.has_gap;
-    next.until = std::max(next.until, part.time);
+    out.has_gap = out.has_gap || part.has_gap;
+    out.until = std::max(out.until, part.time);
     auto is_busy = false;
     for (size_t i = 0; i < shard_count; ++i)
       if (part.shards[i]) {
-        next.positions[i] = part.share.positions[i];
-        is_busy = is_busy || has_gap || next.positions[i] != state_.positions[i];
+        out.positions[i] = part.share.positions[i];
+        is_busy = is_busy || out.has_gap || out.positions[i] != shipped[i];
       }
     if (is_busy)
-      busy.push_back(node);
+      busy_.push_back(node);
   }
+  has_gap_ = out.has_gap;
   if (dir_.backlog->beat() >= first_beat_of(term_ + 1))
     return {ec::stopping, {}};
   auto covered = check_cover(parts, "has no leader that answers");
   return covered.ok() || asked.ok() ? covered : asked; // A node that refuses may lead nothing.
 }
 
-status shipping_lead::collect(std::vector<node_id> busy, shipment& next,
-                              const std::stop_token& stop) {
-  while (!busy.empty()) {
+status shipping_lead::upload(shipment& out) {
+  while (!busy_.empty()) {
     node_parts parts;
-    if (auto asked = ask(verb::ship, busy, parts); !asked.ok())
+    if (auto asked = ask(verb::ship, busy_, parts); !asked.ok())
       return asked;
     for (auto& [node, part] : parts)
       if (part.ended) {
-        std::ranges::move(part.share.pieces, std::back_inserter(next.pieces));
-        std::ranges::move(part.share.files, std::back_inserter(next.files));
-        std::erase(busy, node);
+        std::ranges::move(part.share.pieces, std::back_inserter(out.pieces));
+        std::ranges::move(part.share.files, std::back_inserter(out.files));
+        std::erase(busy_, node);
       }
-    if (!busy.empty() && !pause_for(limits::shipment_looks_every, stop))
+    if (!busy_.empty() && !pause_for(limits::shipment_looks_every, stop_))
       return {ec::stopping, {}};
   }
   return {};
 }
 
-status shipping_lead::write(shipment& next, backup_target& to) {
-  auto begins_chain = next.chain != chain_;
-  next.format = dir_.format;
-  next.service_token = read_hex(context_.local.data_dir / "service.token").value_or("");
-  shipment_name name{dir_.incarnation_id, beat_, begins_chain ? 0 : state_.beat,
-                     next.moments.back().time};
-  if (auto put = to.objects().put(name.path(), encode(next).bytes()); !put.ok())
-    return put;
-  if (begins_chain) {
-    log::info("event=shipping-begins target={}", target_);
-    backup_.reset();
-    looked_at_ = -1;
-  }
-  chain_ = next.chain;
-  written_ = name.time;
-  has_tail_ = !next.pieces.empty();
-  state_.beat = beat_;
-  state_.positions = next.positions;
-  if (begins_chain)
-    report({}); // The nodes must know the shipment before a backup is asked for.
-  return {};
-}
-
-/// A restore begins with the newest backup, so the chain must continue that one. The target is
-/// asked for each backup that the settings note, and now and then whether it still has that one.
-status shipping_lead::look_for_backup(backup_target& in) {
-  auto noted = newest_backup_in(dir_.operations());
-  auto is_known = noted == looked_at_;
-  auto now = std::chrono::steady_clock::now();
-  if (is_known && (!backup_ || now < looks_again_at_))
-    return {};
-  backup_manifest newest;
-  std::vector<std::string> unused;
-  auto read = in.read_newest(0, newest, unused);
-  auto has_lost_key = is_known && read.code == ec::forbidden; // The chain is whole once it is back.
-  if (has_lost_key || (!read.ok() && !is_damage_in_backup(read)))
-    return read;
-  backup_.reset();
-  if (read.ok() && newest.incarnation.id == dir_.incarnation_id && newest.after >= chain_)
-    backup_ = {newest.beat, newest.time};
-  looks_again_at_ = now + limits::shipping_checks_backup_every;
-  if (is_known && !backup_) {
-    state_.shipped = 0;
-    state_.positions.clear(); // The shipments may be gone, too, so a new chain begins.
-    return {ec::unknown_file, target_ + " has lost the backup that the changes continue"};
-  }
-  wants_backup_since_ = backup_ ? 0 : wall_clock();
-  looked_at_ = noted;
-  return {};
-}
-
+/// The nodes must know the first shipment of a chain before a backup is asked for.
 void shipping_lead::report(const status& done) {
+  end_if_fenced(done);
   if (done.code == ec::stopping)
     return;
   if (!done.ok() && !is_failing_)
@@ -220,19 +154,24 @@ void shipping_lead::report(const status& done) {
   if (done.ok() && is_failing_)
     log::info("event=shipping-resumed");
   is_failing_ = !done.ok();
-  state_.failure = done.ok() && wants_backup_since_ != 0
-                     ? "the shipped changes can be restored once the next backup is made"
-                     : done.text;
-  state_.lag_ms = static_cast<uint64_t>((std::chrono::steady_clock::now() - complete_at_)
-                                        / std::chrono::milliseconds{1});
+  auto [looked_at, wants_backup_since] = shipper_.backup_request();
+  failure_ = done.ok() && wants_backup_since != 0
+               ? "the shipped changes can be restored once the next backup is made"
+               : done.text;
   node_parts unused;
   (void)ask(verb::report, {}, unused); // A node that misses it gets the next one.
+  wants_backup_since_ = wants_backup_since;
+  looked_at_ = looked_at;
 }
 
 status shipping_lead::ask(verb what, const std::vector<node_id>& nodes, node_parts& out) {
   auto plan = dir_.operations().schedule;
   plan.target = target_;
-  return ask_round(ask_, nodes, {what, beat_, plan, context_.name_of_key(), state_}, clock_, out);
+  auto state = shipper_.state();
+  state.failure = failure_;
+  state.lag_ms = static_cast<uint64_t>((std::chrono::steady_clock::now() - complete_at_)
+                                       / std::chrono::milliseconds{1});
+  return ask_round(ask_, nodes, {what, beat_, plan, context_.name_of_key(), state}, clock_, out);
 }
 
 } // namespace parley

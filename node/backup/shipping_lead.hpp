@@ -5,18 +5,16 @@
 #include "node/backup/kept_target.hpp"
 #include "node/backup/metronome.hpp"
 #include "node/backup/node_round.hpp"
-#include "persistence/backup/cluster/shipments.hpp"
+#include "persistence/backup/cluster/shipper.hpp"
 
 namespace parley {
 
-/// Leads continuous backup, on a thread of its own, while this node leads shard 0 in one term.
+/// Runs the shipper on a thread of its own, while this node leads shard 0 in one term, and carries
+/// its requests to the nodes.
 ///
 ///   a beat -> cut: each leader has all entries below it -> ship: the nodes upload their shares
 ///          -> the shipment, which names them -> report: all nodes learn how far it has come
-///
-/// A shipment has all shards or is not written. If a node lacks changes, a new chain begins, and
-/// nothing in it can be restored until a backup is made.
-class shipping_lead {
+class shipping_lead final : private shipping_nodes {
 public:
   /// `known` is the last report of an earlier lead.
   shipping_lead(const backup_context& context, directory& dir, step_asker ask, std::string target,
@@ -42,14 +40,12 @@ private:
   using verb = admin::backup_step::verb;
 
   void run(const std::stop_token& stop);
-  status find_last_shipment();
+  status prepare(std::shared_ptr<backup_target>& target, shipping_inputs& inputs);
+  status begin();
   bool is_due(uint64_t beat) const;
-  status ship(std::vector<beat_moment> moments, const std::stop_token& stop);
-  status cut(shipment& next, std::vector<node_id>& busy, bool& has_gap,
-             const std::stop_token& stop);
-  status collect(std::vector<node_id> busy, shipment& next, const std::stop_token& stop);
-  status write(shipment& next, backup_target& to);
-  status look_for_backup(backup_target& in);
+  status ship(std::vector<beat_moment> moments);
+  status cut(uint64_t beat, shipping_cut& out) override;
+  status upload(shipment& out) override;
   void report(const status& done);
   status ask(verb what, const std::vector<node_id>& nodes, node_parts& out);
 
@@ -60,16 +56,15 @@ private:
   uint64_t term_;
   median_clock clock_;
   kept_target kept_;
+  shipper shipper_;
+  std::stop_token stop_;
 
-  shipping_state state_;
-  uint64_t beat_ = 0;    ///< That of the current round.
-  uint64_t chain_ = 0;   ///< That of the last shipment.
-  time_us written_ = 0;  ///< The time of the last shipment.
-  bool has_tail_ = true; ///< The last shipment may have entries that only a later moment includes.
+  uint64_t beat_ = 0;         ///< That of the current round.
+  std::vector<node_id> busy_; ///< The nodes that had changes at its cut.
+  bool has_gap_ = false;      ///< At that cut.
   bool is_failing_ = false;
-  std::optional<beat_moment> backup_;                 ///< The backup that the chain continues.
+  std::string failure_;
   std::chrono::steady_clock::time_point complete_at_; ///< When the target last had all changes.
-  std::chrono::steady_clock::time_point looks_again_at_;
 
   std::atomic<bool> is_starting_{true};
   std::atomic<time_us> looked_at_{-1};

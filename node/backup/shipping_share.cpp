@@ -19,11 +19,14 @@ shipping_share::~shipping_share() {
   kept_.stop();
 }
 
-/// A node keeps its changes until it has read the settings, so that its start leaves no gap.
+/// A node keeps its changes until it has read the settings, and while a takeover is about to resume
+/// the schedule, so that its start leaves no gap.
 void shipping_share::follow_schedule() {
   auto is_known = dir_.settings_known().ok();
-  auto plan = dir_.operations().schedule;
-  dir_.backlog->keep(plan.continuous || !is_known);
+  auto known = dir_.operations();
+  auto& plan = known.schedule;
+  auto will_ship = known.takeover.is_under_way() && known.takeover.paused_schedule.continuous;
+  dir_.backlog->keep(plan.continuous || will_ship || !is_known);
   if (auto target = plan.continuous ? plan.target : ""; target != target_) {
     target_ = target;
     state_ = {};

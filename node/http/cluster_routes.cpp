@@ -134,6 +134,8 @@ const std::array cluster_routes = std::to_array<operator_route>({
    }},
   {"POST backups/take-over",
    [](const route_input&) { return change_settings({change_operations::verb::take_over}); }},
+  {"POST backups/review/revoke", read_backup_job<admin::cluster_backup::verb::revoke_access>},
+  {"POST backups/review/keep", read_backup_job<admin::cluster_backup::verb::keep_access>},
   {"PUT backups/schedule", read_schedule},
   {"DELETE backups/schedule",
    [](const route_input&) { return change_settings({change_operations::verb::schedule}); }},

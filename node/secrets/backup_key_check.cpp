@@ -34,7 +34,7 @@ void backup_key_check::look(const std::stop_token& stop) {
   backup_manifest newest;
   std::vector<std::string> skipped;
   if (place.target.empty() || !backup_target::open(place, stop, target).ok()
-      || !target->read_newest(0, newest, skipped).ok() || !skipped.empty())
+      || !target->read_newest(newest, skipped).ok() || !skipped.empty())
     return;
   std::lock_guard lock{mutex_};
   opened_ = std::move(place);

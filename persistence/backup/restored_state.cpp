@@ -3,6 +3,7 @@
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace parley {
@@ -25,7 +26,22 @@ void pause_settings(cluster_settings& x) {
 void forget_backups(operations& x) {
   x = {.operators = std::move(x.operators),
        .schedule = std::move(x.schedule),
-       .takeover = std::move(x.takeover)};
+       .takeover = std::move(x.takeover),
+       .unreviewed = std::move(x.unreviewed)};
+}
+
+status change_service(const row_view& rows, effect& out,
+                      const std::function<void(record::account&)>& change) {
+  auto at = keys::account(user_of(service_name));
+  std::optional<std::string> row;
+  if (auto read = read_row(rows, at, row); !read.ok() || !row)
+    return read;
+  auto account = record::decode<record::account>(*row);
+  if (!account)
+    return {ec::storage_failed, "the service account is damaged"};
+  change(*account);
+  out.put(at, record::encode(*account));
+  return {};
 }
 
 } // namespace
@@ -58,19 +74,21 @@ cluster_settings settings_after_restore(cluster_settings before, const restore_f
   return next;
 }
 
+status add_service_token(const row_view& rows, const std::string& token, effect& out) {
+  return change_service(rows, out, [&token](record::account& x) {
+    auto hash = hash_token(token);
+    if (x.renewed_token.empty()
+        && std::ranges::count(x.devices, hash, &record::device::token_hash) == 0)
+      x.devices.push_back({device_id{digest_of("device", token)}, hash, x.created, true});
+  });
+}
+
 status end_service_tokens(const row_view& rows, effect& out) {
-  auto at = keys::account(user_of(service_name));
-  std::optional<std::string> row;
-  if (auto read = read_row(rows, at, row); !read.ok() || !row)
-    return read;
-  auto account = record::decode<record::account>(*row);
-  if (!account)
-    return {ec::storage_failed, "the service account is damaged"};
-  account->devices.clear();
-  account->renewed_token.clear();
-  account->earlier_tokens.clear();
-  out.put(at, record::encode(*account));
-  return {};
+  return change_service(rows, out, [](record::account& x) {
+    x.devices.clear();
+    x.renewed_token.clear();
+    x.earlier_tokens.clear();
+  });
 }
 
 } // namespace parley

@@ -24,6 +24,10 @@ status check_restore_choice(const incarnation& maker, restore_as choice);
 /// their secrets. Any other restore pauses them, except the hook, until it has taken over.
 cluster_settings settings_after_restore(cluster_settings before, const restore_facts& x);
 
+/// Adds the change that lets `token` log in as the service, if `rows` have that account. Founders
+/// add their token outside of the log, so shipped changes may lack it.
+status add_service_token(const row_view& rows, const std::string& token, effect& out);
+
 /// Adds the change that ends all tokens of the service account, if `rows` have that.
 status end_service_tokens(const row_view& rows, effect& out);
 

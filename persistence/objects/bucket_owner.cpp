@@ -178,7 +178,7 @@ std::string bucket_owner::noted_place() const {
 
 // -- restores ---------------------------------------------------------------------------------
 
-status bucket_owner::begin_restore(const standing& x, restore_as choice, size_t founders) {
+status bucket_owner::begin_restore(const standing& x, size_t founders) {
   std::optional<owner> found;
   auto done = read(found);
   if (done.ok() && !found && x.self.copy) {
@@ -191,16 +191,30 @@ status bucket_owner::begin_restore(const standing& x, restore_as choice, size_t 
                     && (founders > 1 || found->id == incarnation::undrawn);
   if (done.ok() && found && !may_be_own)
     done = refusal_by(*found, x);
-  return done.ok() && choice == restore_as::takeover ? put_fence(objects_, x, x.self.parent) : done;
+  return done;
 }
 
-status bucket_owner::take_over(const standing& x) {
-  std::optional<owner> found;
+status bucket_owner::fence_parent(const standing& x) {
+  return put_fence(objects_, x, x.self.parent);
+}
+
+status bucket_owner::check_takeover(const standing& x) const {
+  std::optional<owner> unused;
+  return check_takeover(x, unused);
+}
+
+status bucket_owner::check_takeover(const standing& x, std::optional<owner>& found) const {
   auto done = check_fence(objects_, x);
   if (done.ok())
     done = read(found);
   if (done.ok())
     done = found ? refusal_by(*found, x) : check_unowned(x);
+  return done;
+}
+
+status bucket_owner::take_over(const standing& x) {
+  std::optional<owner> found;
+  auto done = check_takeover(x, found);
   if (done.ok())
     done = put_fence(objects_, x, x.self.parent);
   if (done.ok() && found)

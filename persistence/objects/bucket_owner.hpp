@@ -43,8 +43,14 @@ public:
   status rekey();
 
   /// Checks, before a restore loads files, that the bucket can take them. A copy reserves the
-  /// bucket, and a takeover fences its parent. Other `founders` may have started already.
-  status begin_restore(const standing& x, restore_as choice, size_t founders);
+  /// bucket. Other `founders` may have started already.
+  status begin_restore(const standing& x, size_t founders);
+
+  /// Fences the parent of a restore that has no id yet.
+  status fence_parent(const standing& x);
+
+  /// Returns why take_over() would be refused. Writes nothing.
+  status check_takeover(const standing& x) const;
 
   /// Fences the parent and the present owner, and becomes the owner.
   status take_over(const standing& x);
@@ -54,6 +60,7 @@ private:
 
   status read(std::optional<owner>& out) const;
   status judge(const standing& x, bucket_rights& out) const;
+  status check_takeover(const standing& x, std::optional<owner>& found) const;
   status check_unowned(const standing& x) const;
   status check_empty() const;
   status refusal_by(const owner& found, const standing& x) const;

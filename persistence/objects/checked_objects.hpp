@@ -50,6 +50,11 @@ public:
   /// Returns the same objects with no other key than the one that is the first now.
   checked_objects under_first_key() const;
 
+  /// Returns the same store, for objects that are never encrypted.
+  checked_objects without_keys() const {
+    return {store_, target_};
+  }
+
   bool is_encrypted() const {
     return !keys_.empty();
   }

@@ -22,6 +22,10 @@ status put_fence(checked_objects& in, const standing& by, uint64_t whom) {
                                                    + " has taken over.\n");
 }
 
+status put_lost_fence(checked_objects& in, const standing& x) {
+  return in.store().put(name_of_fence(x, x.self.id), "A competing takeover has won.\n");
+}
+
 status check_fence(checked_objects& in, const standing& x) {
   std::string unused;
   auto name = name_of_fence(x, x.self.id);

@@ -12,6 +12,9 @@ namespace parley {
 /// Fences `whom` in the name of `by`.
 status put_fence(checked_objects& in, const standing& by, uint64_t whom);
 
+/// Fences `x` itself, which has lost to another takeover.
+status put_lost_fence(checked_objects& in, const standing& x);
+
 /// Returns `revoked` with the reason if the incarnation of `x` is fenced.
 status check_fence(checked_objects& in, const standing& x);
 

@@ -144,4 +144,11 @@ status file_bucket::sweep(shard_id shard, const row_view& rows, time_us before,
   return done;
 }
 
+part_reader parts_in_bucket(file_bucket& from, shard_id shard, const file_ref& file) {
+  return [&from, shard, file, copy = std::string{}](uint64_t part, std::string& bytes) mutable {
+    auto found = copy.empty() ? from.find(shard, file, copy) : status{};
+    return found.ok() ? from.get(copy, file, part, bytes) : found;
+  };
+}
+
 } // namespace parley

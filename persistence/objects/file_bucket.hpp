@@ -82,4 +82,7 @@ private:
   std::shared_mutex moving_; ///< A file that is erased must not come back under another key.
 };
 
+/// Returns a reader of a file in the bucket, which must outlive it.
+part_reader parts_in_bucket(file_bucket& from, shard_id shard, const file_ref& file);
+
 } // namespace parley

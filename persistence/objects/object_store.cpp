@@ -1,6 +1,7 @@
 #include "persistence/objects/object_store.hpp"
 
 #include "persistence/objects/directory_store.hpp"
+#include "persistence/objects/s3_sources.hpp"
 #include "persistence/objects/s3_store.hpp"
 #include "schema/limits/backups.hpp"
 
@@ -17,7 +18,19 @@ bool is_safe_in_url(unsigned char c) {
   return std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_' || c == '/';
 }
 
+std::shared_ptr<s3_renewal> renewal_for(const s3_settings& how, const std::stop_token& stop) {
+  return std::make_shared<s3_renewal>(
+    [how, stop](s3_credentials& out) { return fetch_s3_credentials(how, stop, out); });
+}
+
 } // namespace
+
+status object_store::remove_all(std::span<const std::string> names) {
+  for (auto& name : names)
+    if (auto removed = remove(name); !removed.ok())
+      return removed;
+  return {};
+}
 
 bool is_s3(std::string_view target) noexcept {
   return target.starts_with(s3_scheme);
@@ -39,6 +52,11 @@ std::string why_not_target(std::string_view target) {
   return {};
 }
 
+void share_s3_credentials(s3_options& s3, const std::stop_token& stop) {
+  if (s3_settings settings; settle_s3_options(s3, variable_of_process, settings).ok())
+    s3.renewal = renewal_for(settings, stop);
+}
+
 status open_object_store(const std::string& target, const s3_options& s3, std::stop_token stop,
                          std::unique_ptr<object_store>& out) {
   if (auto wrong = why_not_target(target); !wrong.empty())
@@ -50,8 +68,9 @@ status open_object_store(const std::string& target, const s3_options& s3, std::s
   s3_settings settings;
   if (auto usable = settle_s3_options(s3, variable_of_process, settings); !usable.ok())
     return usable;
+  auto credentials = s3.renewal ? s3.renewal : renewal_for(settings, stop);
   out = std::make_unique<s3_store>(std::move(settings), target.substr(s3_scheme.size()),
-                                   std::move(stop));
+                                   std::move(credentials), std::move(stop));
   return {};
 }
 

@@ -3,13 +3,17 @@
 #include "schema/error.hpp"
 
 #include <filesystem>
+#include <future>
 #include <memory>
+#include <span>
 #include <stop_token>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace parley {
+
+class s3_renewal;
 
 /// Says how an S3 store is reached, as the operator gave it. s3_settings.hpp completes it.
 struct s3_options {
@@ -20,6 +24,9 @@ struct s3_options {
   std::string credentials;           ///< The name of their source. Empty: `key_file`.
   std::string role;                  ///< The ARN of a role to assume with those credentials.
   std::string external_id;
+
+  /// The temporary credentials of all stores with these options. Null: each store has its own.
+  std::shared_ptr<s3_renewal> renewal{};
 };
 
 /// Named byte strings in a directory or in S3. A name is a relative path of letters, digits and
@@ -42,6 +49,14 @@ public:
   /// Succeeds also if there is no such object.
   virtual status remove(const std::string& name) = 0;
 
+  /// Removes several objects, in any order. After an error, some may be gone.
+  virtual status remove_all(std::span<const std::string> names);
+
+  /// Returns how callers should start requests that may overlap. A simulated store defers them.
+  virtual std::launch launch_policy() const {
+    return std::launch::async;
+  }
+
   /// Returns a warning if the store keeps removed objects as old versions, or does not say whether
   /// it does. Returns an empty text otherwise.
   virtual std::string warning_of_versions() = 0;
@@ -52,6 +67,10 @@ bool is_s3(std::string_view target) noexcept;
 /// Returns why `target` is neither s3://BUCKET[/PREFIX] nor a directory named from the root, or an
 /// empty text.
 std::string why_not_target(std::string_view target);
+
+/// Makes all stores that are opened with these options share their temporary credentials. After
+/// `stop`, none are fetched. Options that are incomplete stay as they are.
+void share_s3_credentials(s3_options& s3, const std::stop_token& stop);
 
 /// Sends no request yet. After `stop`, waiting calls end with `stopping`.
 status open_object_store(const std::string& target, const s3_options& s3, std::stop_token stop,

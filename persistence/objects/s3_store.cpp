@@ -27,10 +27,11 @@ time_us time_of_system() {
 
 } // namespace
 
-s3_store::s3_store(s3_settings how, const std::string& place, std::stop_token stop)
+s3_store::s3_store(s3_settings how, const std::string& place,
+                   std::shared_ptr<s3_renewal> credentials, std::stop_token stop)
     : how_(std::move(how)), bucket_(place.substr(0, place.find('/'))),
       prefix_(place.substr(std::min(bucket_.size() + 1, place.size()))), stop_(std::move(stop)),
-      credentials_([this](s3_credentials& out) { return fetch_s3_credentials(how_, stop_, out); }) {
+      credentials_(std::move(credentials)) {
   if (!prefix_.empty() && !prefix_.ends_with('/'))
     prefix_ += '/';
 }
@@ -52,6 +53,45 @@ status s3_store::remove(const std::string& name) {
   std::string unused;
   auto done = call({"DELETE", "s3:DeleteObject", path_of(name)}, unused);
   return done.code == ec::unknown_file ? status{} : done;
+}
+
+/// Some stores lack DeleteObjects. Single requests then do the work, or tell why they cannot.
+status s3_store::remove_all(std::span<const std::string> names) {
+  std::vector<std::string> left;
+  for (size_t count = 0; !names.empty(); names = names.subspan(count)) {
+    count = std::min(names.size(), limits::objects_removed_at_once);
+    if (auto removed = remove_batch(names.first(count), left); !removed.ok())
+      return removed;
+  }
+  std::vector<std::future<status>> running;
+  auto share = left.size() / limits::s3_parallel_removals + 1;
+  for (std::span rest{left}; !rest.empty(); rest = rest.subspan(std::min(share, rest.size())))
+    running.push_back(
+      std::async(std::launch::async, [this, some = rest.first(std::min(share, rest.size()))] {
+        return object_store::remove_all(some);
+      }));
+  status done;
+  for (auto& x : running)
+    if (auto removed = x.get(); done.ok())
+      done = removed;
+  return done;
+}
+
+/// Adds all names to `left` unless the store confirms the whole batch. Names need no escaping.
+status s3_store::remove_batch(std::span<const std::string> names, std::vector<std::string>& left) {
+  std::string request = "<Delete><Quiet>true</Quiet>";
+  for (auto& name : names)
+    request += "<Object><Key>" + prefix_ + name + "</Key></Object>";
+  request += "</Delete>";
+  std::string body;
+  auto done = call({"POST", "s3:DeleteObject", bucket_, "delete=", request}, body);
+  if (done.code == ec::stopping)
+    return done;
+  auto tree = parse_xml(body);
+  auto result = tree.get_child_optional("DeleteResult");
+  if (!result || result->count("Error") != 0)
+    left.insert(left.end(), names.begin(), names.end());
+  return {};
 }
 
 status s3_store::list(const std::string& prefix, std::vector<std::string>& out) {
@@ -105,7 +145,7 @@ status s3_store::call(const operation& x, std::string& body) {
 
 status s3_store::call_once(const operation& x, std::string& body) {
   s3_credentials credentials;
-  auto done = how_.asks_for_credentials() ? credentials_.get(time_of_system(), credentials)
+  auto done = how_.asks_for_credentials() ? credentials_->get(time_of_system(), credentials)
                                           : fetch_s3_credentials(how_, stop_, credentials);
   s3_answer answer;
   if (done.ok())
@@ -125,7 +165,7 @@ status s3_store::send(const operation& x, const s3_credentials& credentials, s3_
                      {"Content-Type: application/octet-stream"},
                      x.body,
                      s3_signer{credentials, how_.region}};
-  if (x.method == "PUT")
+  if (x.method == "PUT" || x.method == "POST")
     request.headers.push_back(checksum_header(x.body));
   std::optional<s3_connection> connection;
   if (std::lock_guard lock{mutex_}; !idle_.empty()) {
@@ -154,7 +194,7 @@ status s3_store::explain(const operation& x, const s3_answer& refusal, const s3_
   auto key = how_.credentials_in_words();
   if (is_among(code, {"ExpiredToken", "InvalidToken", "InvalidTokenId", "TokenRefreshRequired",
                       "InvalidAccessKeyId"})) {
-    credentials_.forget(used);
+    credentials_->forget(used);
     return {how_.asks_for_credentials() ? ec::retry : ec::storage_failed,
             text + ": the store does not accept " + key};
   }

@@ -15,12 +15,14 @@ namespace parley {
 class s3_store final : public object_store {
 public:
   /// `place` is BUCKET or BUCKET/PREFIX.
-  s3_store(s3_settings how, const std::string& place, std::stop_token stop);
+  s3_store(s3_settings how, const std::string& place, std::shared_ptr<s3_renewal> credentials,
+           std::stop_token stop);
 
   status put(const std::string& name, std::string_view bytes) override;
   status get(const std::string& name, std::string& out) override;
   status list(const std::string& prefix, std::vector<std::string>& out) override;
   status remove(const std::string& name) override;
+  status remove_all(std::span<const std::string> names) override;
   std::string warning_of_versions() override;
 
 private:
@@ -33,6 +35,7 @@ private:
   };
 
   std::string path_of(const std::string& name) const;
+  status remove_batch(std::span<const std::string> names, std::vector<std::string>& left);
   status call(const operation& x, std::string& body);
   status call_once(const operation& x, std::string& body);
   status send(const operation& x, const s3_credentials& credentials, s3_answer& out);
@@ -42,7 +45,7 @@ private:
   std::string bucket_;
   std::string prefix_; ///< It is empty, or ends in a slash.
   std::stop_token stop_;
-  s3_renewal credentials_;
+  std::shared_ptr<s3_renewal> credentials_;
   std::mutex mutex_;
   std::vector<s3_connection> idle_; ///< At most one for each thread that calls.
 };

@@ -112,10 +112,14 @@ struct order_of {
   }
 
   std::string_view operator()(const cluster_backup& x) const {
-    return x.what == cluster_backup::verb::ask      ? ""
-           : x.what == cluster_backup::verb::verify ? "verify-backup"
-           : x.what == cluster_backup::verb::cancel ? "cancel-backup"
-                                                    : "cluster-backup";
+    constexpr std::array<std::string_view, 6> words{"",
+                                                    "cluster-backup",
+                                                    "verify-backup",
+                                                    "cancel-backup",
+                                                    "revoke-revived-access",
+                                                    "keep-revived-access"};
+    auto at = static_cast<size_t>(x.what);
+    return words[at < words.size() ? at : 1];
   }
 
   std::string_view operator()(const compact&) const {

@@ -30,6 +30,20 @@ inline constexpr size_t backup_threads = 4;
 inline constexpr uint64_t backup_piece_bytes = 1 << 20;
 inline constexpr uint64_t backup_piece_bytes_max = 4 << 20;
 
+/// Changed keys that a node tracks for each shard. With more, the next backup reads the shard.
+inline constexpr size_t backup_tracked_keys = 16'384;
+
+/// A piece is uploaded again once its changed rows have this share of its bytes.
+inline constexpr uint64_t backup_piece_stale_percent = 25;
+
+/// A backup reads all rows of a shard if none has done so for this long.
+inline constexpr auto backup_reads_all_every = 168h;
+
+/// Objects that pruning deletes in one batch, and the parallel requests that replace a batch in a
+/// store without DeleteObjects.
+inline constexpr size_t objects_removed_at_once = 1000;
+inline constexpr size_t s3_parallel_removals = 16;
+
 /// The objects of a backup that --keep has dropped stay for so long, so that a restore can end.
 inline constexpr auto backup_dropped_for = 24h;
 
@@ -85,7 +99,7 @@ inline constexpr size_t bucket_background_threads = 2;
 inline constexpr auto bucket_piece_within = 10s;
 
 /// A node looks this often whether it is fenced, and who owns its bucket. Each look costs up to
-/// three requests.
+/// three requests, and four on the leader of shard 0.
 inline constexpr auto fence_looked_for_every = 5s;
 
 /// A starting node waits so long for its first look. Messages must not wait for a dead bucket.
@@ -93,6 +107,31 @@ inline constexpr auto first_fence_look_within = 3s;
 
 /// A node notices a takeover that was ordered, or new settings, within this time.
 inline constexpr auto takeover_noticed_within = 200ms;
+
+/// Restored founders that wait for a majority write to the target and list it this often.
+inline constexpr auto founders_meet_every = 1s;
+
+/// Such a founder counts for the majority for so long after its last write.
+inline constexpr auto founder_counts_for = 15s;
+
+/// After its fence, a takeover waits so long for the last shipment of an original that has shipped
+/// within `original_is_live_within`.
+inline constexpr auto last_shipment_awaited_for = 4s;
+inline constexpr auto original_is_live_within = 10s;
+
+/// A takeover holds clients back for so long while it cannot record its timeline in the target.
+inline constexpr auto takeover_waits_for_target = 30s;
+
+/// Listeners check this often whether a takeover still holds clients back.
+inline constexpr auto held_clients_checked_every = 20ms;
+
+/// Rounds in which the writers of a target must agree on a value before they give up.
+inline constexpr unsigned agreement_rounds = 64;
+
+/// Findings of an access review that the log and `backup list` show, and those that a warning
+/// names.
+inline constexpr size_t findings_listed = 10'000;
+inline constexpr size_t findings_named = 8;
 
 /// The files of a shard are compared with the bucket so soon after a download has missed one, and
 /// this often while some are lost.

@@ -19,7 +19,8 @@ echo "campaign: the Helm chart"
 PATH=$tools/bin:$PATH /usr/bin/python3 tests/packaging/helm_test.py
 echo "campaign: updates under Kubernetes' controllers"
 PATH=$tools/bin:$PATH PYTHONPATH=tests/node /usr/bin/python3 tests/packaging/controller_test.py
-for test in whole_backup_test continuous_backup_test bucket_files_test secrets_test incarnations_test; do
+for test in whole_backup_test continuous_backup_test bucket_files_test secrets_test incarnations_test \
+  takeover_test; do
   echo "campaign: $test against SeaweedFS"
   PARLEY_WEED=$tools/bin/weed PARLEY_LONG=yes PARLEY_BIN=build/bin \
     PYTHONPATH=tests/node:tests/node/apps /usr/bin/python3 tests/node/operate/$test.py

@@ -99,6 +99,7 @@ nav:
       - docs/operate/s3.md
       - docs/operate/backups.md
       - docs/operate/continuous-backup.md
+      - docs/operate/recovery.md
       - docs/operate/rescue.md
       - docs/operate/staging.md
       - docs/operate/at-rest.md

@@ -246,6 +246,7 @@ private:
   void execute(uint64_t ticket, const reset_password& x);
   void execute(uint64_t ticket, const change_service_token& x);
   void execute(uint64_t ticket, const disconnect_devices& x);
+  void execute(uint64_t ticket, const revoke_access& x);
   facts describe() const;
   facts describe(uint64_t unread) const;
   static fact describe(const record::api_key& x);

@@ -136,6 +136,28 @@ void inbox::execute(uint64_t ticket, const disconnect_devices& x) {
   state_.out->outcomes.push_back({ticket, state_.failure, {{"disconnected", online.size()}}});
 }
 
+void inbox::execute(uint64_t ticket, const revoke_access& x) {
+  if (state_.failed())
+    return state_.out->outcomes.push_back({ticket, state_.failure});
+  auto& account = *state_.account;
+  auto is_revoked = [&x](const auto& y) {
+    return std::ranges::count(x.token_hashes, y.token_hash) != 0;
+  };
+  auto has_old_password =
+    !x.revived_password.empty() && account.password_hash == x.revived_password;
+  if (has_old_password)
+    account.password_hash = x.later_password;
+  std::erase_if(account.keys, is_revoked);
+  std::vector<device_id> ended;
+  for (auto& known : account.devices)
+    if (is_revoked(known) || (has_old_password && known.created > x.restored))
+      ended.push_back(known.id);
+  io_.commit(devices_.forget(ended), [this, ticket, ended] {
+    disconnect(ended, ec::revoked);
+    state_.out->outcomes.push_back({ticket, ec::none});
+  });
+}
+
 facts inbox::describe() const {
   uint64_t unread = 0;
   for (auto& [id, x] : state_.list)

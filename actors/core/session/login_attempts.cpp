@@ -4,6 +4,7 @@
 #include "actors/core/session/requests.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/logins.hpp"
+#include "schema/tenants.hpp"
 
 #include <algorithm>
 
@@ -57,7 +58,10 @@ void login_attempts::watch(const origin& who, const request& x) {
     return;
   auto subject = named_user(x.body);
   auto user = subject.empty() ? who.name : *normalize_name(subject);
-  watched_.push_back({x.number, what, std::move(user), tries_password(x.body)});
+  auto deletion = std::get_if<wire::delete_tenant>(&x.body);
+  auto names_tenant = deletion != nullptr && is_tenant_name(deletion->tenant);
+  watched_.push_back({x.number, what, std::move(user), tries_password(x.body),
+                      names_tenant ? std::string{deletion->tenant} : ""});
 }
 
 std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number, ec outcome,
@@ -84,7 +88,7 @@ std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number
     if (drops)
       return is_marked ? std::nullopt : std::optional{line{"lines-dropped", "-", ec::too_fast}};
   }
-  return line{x.what, std::move(x.user), outcome};
+  return line{x.what, std::move(x.user), outcome, std::move(x.tenant)};
 }
 
 } // namespace parley::core

@@ -24,6 +24,7 @@ public:
     std::string_view what;
     std::string user; ///< Whom it is about.
     ec outcome = ec::none;
+    std::string tenant{}; ///< The one that the request deletes.
   };
 
   login_attempts(session_commons& node, address_limits::entry* from) : node_(node), from_(from) {
@@ -59,6 +60,7 @@ private:
     std::string_view what;
     std::string user;
     bool password; ///< Holds one, which may be wrong.
+    std::string tenant;
   };
 
   session_commons& node_;

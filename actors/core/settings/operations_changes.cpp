@@ -115,6 +115,9 @@ ec apply(const change_operations& x, operations& to, time_us now, facts& shown) 
       else
         to.verify_failure = std::move(failure);
       return ec::none;
+    case verb::note_review:
+      to.unreviewed.clear();
+      return ec::none;
     case verb::take_over:
     case verb::note_takeover:
       break; // See takeover_changes.hpp.

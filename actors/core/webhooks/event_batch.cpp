@@ -22,10 +22,10 @@ size_t event_batch::begin(const heading& x) {
   body_ += size_ == 0 ? R"({"id":")" : R"(,{"id":")";
   if (size_ == 0 || x.source != last_.source)
     source_in_hex_ = in_hex(x.source);
-  if (x.number < event_of_loss && restored_ == 0)
+  if (x.number < event_of_loss && restored_ == 0 && x.timer == 0)
     wire::append_number(body_.append(source_in_hex_) += '/', x.number);
   else
-    body_ += event_id(x.source, x.number, x.time, restored_);
+    body_ += event_id(x.source, x.number, x.time, restored_, x.timer);
   body_.append(R"(","type":")").append(name_of(x.type));
   wire::append_number(body_ += R"(","time":)", static_cast<uint64_t>(x.time));
   body_ += R"(,"data":{)";

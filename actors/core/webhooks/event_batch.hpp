@@ -15,6 +15,7 @@ public:
     uint64_t number = 0;
     event_type type = event_type::webhook_test;
     time_us time = 0;
+    uint64_t timer = 0; ///< As in a stored_event.
   };
 
   /// One event fits whatever its size. `restored` is cluster_settings::restored.

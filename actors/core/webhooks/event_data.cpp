@@ -126,6 +126,9 @@ void append_context(std::string& out, const conversation_events& in, const wire:
     out += R"(,"held":true)";
 }
 
+/// The sender of a scheduled message, whose counter is the id under which it was scheduled.
+constexpr device_id scheduler_device{~uint64_t{0}};
+
 /// Adds what the webhook wants `with` its events.
 void append_extras(std::string& out, const webhook& hook, const event_context& context,
                    const std::vector<std::string_view>& names, conversation_id in) {
@@ -173,7 +176,8 @@ bool add_record(const webhook& hook, const event_context& context, const convers
       append_extras(text, hook, context, names_with_parties(in, x), x.conversation);
   };
   auto number = of_log ? x.seq | event_of_log : x.seq;
-  return out.add({same_bits<event_source>(x.conversation), number, *type, x.time}, data);
+  auto timer = x.device == scheduler_device && *type == event_type::message_created ? x.counter : 0;
+  return out.add({same_bits<event_source>(x.conversation), number, *type, x.time, timer}, data);
 }
 
 bool add_loss(const webhook& hook, const event_context& context, event_source of,
@@ -193,7 +197,7 @@ bool add_of_person(const webhook& hook, const event_context& context, event_sour
                    const stored_event& x, event_batch& out) {
   if (!hook.wants(x.type))
     return true;
-  return out.add({of, static_cast<uint64_t>(x.time) | event_of_person, x.type, x.time},
+  return out.add({of, static_cast<uint64_t>(x.time) | event_of_person, x.type, x.time, x.timer},
                  [&](std::string& text) {
                    append_members(text, facts_json(x.what), hook.content);
                    append_extras(text, hook, context, names_in(x), conversation_in(x));

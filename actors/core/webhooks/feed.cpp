@@ -237,7 +237,7 @@ void feed::settle(const request& x, uint16_t refused) {
 effect feed::rows_after(const part& x, const request& of, uint16_t refused) const {
   auto& [source, letter] = x.id;
   effect result;
-  stored_event dead{of.last.type, of.last.time};
+  stored_event dead{.type = of.last.type, .time = of.last.time, .timer = of.last.timer};
   for (auto& row : x.taken.rows) {
     result.erase(row.key);
     auto event = refused != 0 ? decode_stored_event(row.value.bytes()) : std::nullopt;

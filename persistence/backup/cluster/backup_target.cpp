@@ -2,6 +2,7 @@
 
 #include "persistence/objects/fence.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/effect_codec.hpp"
 #include "schema/text/utc.hpp"
 
 #include <algorithm>
@@ -27,6 +28,17 @@ bool may_be_damage(const status& x) {
 }
 
 } // namespace
+
+time_us listed_backup::time() const {
+  if (state.ok())
+    return manifest.time;
+  auto dash = name.find('-'); // A dropped manifest has its own time last.
+  return time_in_name(dash == name.npos ? name : "/" + name.substr(dash + 1));
+}
+
+bool is_damage_in_backup(const status& x) {
+  return may_be_damage(x) || x.code == ec::unknown_file;
+}
 
 made_backup summary_of(const backup_manifest& x, const std::string& target) {
   return {target,
@@ -81,20 +93,32 @@ status backup_target::list(std::string_view folder, std::vector<std::string>& ou
   return listed;
 }
 
-status backup_target::read_all(std::string_view folder, std::vector<listed_backup>& out) {
+status backup_target::visit_backups(std::string_view folder,
+                                    const std::function<bool(listed_backup&)>& visit) {
   std::vector<std::string> names;
   if (auto listed = list(folder, names); !listed.ok())
     return listed;
-  for (auto& name : names) {
-    listed_backup x{name};
-    x.state = read(name, x.manifest);
+  for (auto at = names.rbegin(); at != names.rend(); ++at) {
+    listed_backup x{*at};
+    x.state = read(*at, x.manifest);
     if (x.state.code == ec::unknown_file)
       continue; // It was dropped meanwhile.
     if (!x.state.ok() && !may_be_damage(x.state) && x.state.code != ec::version)
       return x.state;
-    out.push_back(std::move(x));
+    if (!visit(x))
+      break;
   }
   return {};
+}
+
+status backup_target::read_all(std::string_view folder, std::vector<listed_backup>& out) {
+  out.clear();
+  auto done = visit_backups(folder, [&out](listed_backup& x) {
+    out.push_back(std::move(x));
+    return true;
+  });
+  std::ranges::reverse(out);
+  return done;
 }
 
 status backup_target::read(const std::string& name, backup_manifest& out) {
@@ -120,28 +144,36 @@ status backup_target::write(const backup_manifest& x) {
   return objects_->put(std::string{current} + name_of_time(time), encode(x).bytes());
 }
 
-status backup_target::read_newest(time_us before, backup_manifest& out,
-                                  std::vector<std::string>& skipped) {
-  std::vector<std::string> names;
-  if (auto listed = list(current, names); !listed.ok())
-    return listed;
-  status damage;
-  for (auto at = names.rbegin(); at != names.rend(); ++at) {
-    auto found = read(*at, out);
-    auto is_unreadable = may_be_damage(found) || found.code == ec::version;
-    if (before != 0
-        && (found.ok() ? out.time >= before : is_unreadable && time_in_name(*at) >= before))
-      continue;
-    if (!may_be_damage(found))
-      return found;
-    skipped.push_back(found.text);
-    if (damage.code != ec::forbidden)
-      damage = found;
-  }
-  if (!damage.ok())
-    return damage;
-  return {ec::unknown_file, objects_->target() + " has no cluster backup"
-                              + (before != 0 ? " from before " + in_utc(before) : "")};
+status backup_target::read_newest(backup_manifest& out, std::vector<std::string>& skipped) {
+  status found{ec::unknown_file, objects_->target() + " has no cluster backup"};
+  auto done = visit_backups(current, [&](listed_backup& x) {
+    if (!may_be_damage(x.state)) {
+      found = x.state;
+      out = std::move(x.manifest);
+      return false;
+    }
+    skipped.push_back(x.state.text);
+    if (found.code != ec::forbidden)
+      found = x.state;
+    return true;
+  });
+  return done.ok() ? found : done;
+}
+
+status backup_target::find(uint64_t author, time_us time, backup_manifest& out) {
+  status found{ec::unknown_file,
+               objects_->target() + " no longer has the backup of " + in_utc(time)};
+  auto visit = [&](listed_backup& x) {
+    if (x.time() != time || (x.state.ok() && x.manifest.incarnation.id != author))
+      return true;
+    found = x.state;
+    out = std::move(x.manifest);
+    return !found.ok();
+  };
+  auto done = visit_backups(current, visit);
+  if (done.ok() && !found.ok())
+    done = visit_backups(dropped, visit);
+  return done.ok() ? found : done;
 }
 
 // -- incarnations -----------------------------------------------------------------------------
@@ -154,25 +186,13 @@ status backup_target::admit(const standing& by, std::vector<std::string>& skippe
     return {ec::forbidden,
             objects_->target() + " has users' files: give this copy a target of its own"};
   backup_manifest last;
-  if (auto read = read_newest(0, last, skipped); !read.ok())
+  if (auto read = read_newest(last, skipped); !read.ok())
     return read.code == ec::unknown_file || read.code == ec::file_damaged ? status{} : read;
   if (last.deployment != by.deployment)
     return {ec::forbidden,
             objects_->target() + " has backups of another cluster: give each its own target"};
-  if (auto why = by.why_not_after(last.author()); !why.empty())
-    return {ec::forbidden, objects_->target() + why};
-  auto is_first_since_takeover = last.incarnation.id != by.self.id && last.time <= by.took_over;
-  return is_first_since_takeover ? take_over(by) : status{};
-}
-
-status backup_target::take_over(const standing& by) {
-  auto done = put_fence(*objects_, by, by.self.parent);
-  backup_manifest last;
-  std::vector<std::string> unused;
-  if (done.ok() && read_newest(0, last, unused).ok() && last.deployment == by.deployment
-      && !last.incarnation.copy)
-    return put_fence(*objects_, by, last.incarnation.id);
-  return done;
+  auto why = by.why_not_after(last.author());
+  return why.empty() ? status{} : status{ec::forbidden, objects_->target() + why};
 }
 
 // -- indexes and pieces -----------------------------------------------------------------------
@@ -208,6 +228,20 @@ status backup_target::read(shard_id shard, const std::string& name, backup_piece
   if (!piece)
     return objects_->damaged(folder_of(shard) + name);
   out = *std::move(piece);
+  return {};
+}
+
+status backup_target::unpack(shard_id shard, const std::string& name, const backup_piece& piece,
+                             std::vector<effect>& out) const {
+  auto is_of_shard = [shard](const row& x) {
+    return keys::group_of(x.key) == group_id{shard.value};
+  };
+  for (auto& entry : piece.entries) {
+    auto change = decode_effects(entry);
+    if (!change || !std::ranges::all_of(change->rows, is_of_shard))
+      return objects_->damaged(folder_of(shard) + name);
+    out.push_back(*std::move(change));
+  }
   return {};
 }
 

@@ -3,7 +3,9 @@
 #include "persistence/objects/checked_objects.hpp"
 #include "schema/backup.hpp"
 #include "schema/operations.hpp"
+#include "schema/rows/effect.hpp"
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -16,6 +18,9 @@ struct listed_backup {
   std::string name;
   status state{};
   backup_manifest manifest{};
+
+  /// Returns the time of the manifest, or that in its name if it cannot be read.
+  time_us time() const;
 };
 
 struct stored_index : shard_index {
@@ -29,7 +34,10 @@ struct stored_index : shard_index {
 ///   shards/SHARD/NAME        a backup_piece or a shard_index, named by its hash
 ///   shards/SHARD/NAME.PART   a part of a user's file, named by the file's hash
 ///   damaged/SHARD-NAME       asks the next backup to upload that file again
+///   damaged/chain-...        see shipments.hpp
 ///   shipments/, changes/     see shipments.hpp
+///   timelines/               see timelines.hpp
+///   takeovers/               see founders_meeting.hpp
 ///   fenced/...               see fence.hpp
 ///
 /// The names of manifests sort in the order of their making: after one that a wrong clock has put
@@ -51,26 +59,33 @@ public:
   static constexpr std::string_view current = "backups/";
   static constexpr std::string_view dropped = "dropped/";
 
-  /// Reads all manifests of a folder, oldest first. Fails only if the store does.
+  /// Shows the manifests of a folder, newest first, until `visit` returns false. Fails only if the
+  /// store does.
+  status visit_backups(std::string_view folder, const std::function<bool(listed_backup&)>& visit);
+
+  /// Reads all manifests of a folder, oldest first.
   status read_all(std::string_view folder, std::vector<listed_backup>& out);
 
   status write(const backup_manifest& x);
 
-  /// Reads the last sound manifest of a moment before `before`; 0 stands for any time. Adds the
-  /// errors of later ones that are damaged to `skipped`. Without a sound one it returns such an
-  /// error, or `unknown_file`.
-  status read_newest(time_us before, backup_manifest& out, std::vector<std::string>& skipped);
+  /// Reads the last sound manifest. Adds the errors of later ones that cannot be read to `skipped`.
+  /// Without a sound one it returns such an error, or `unknown_file`.
+  status read_newest(backup_manifest& out, std::vector<std::string>& skipped);
 
-  /// Returns why `by` must not add a backup. If it has taken over from the maker of the last
-  /// backup, it fences that one. Adds the errors of damaged manifests to `skipped`.
+  /// Reads the manifest with this author and time, even if it is dropped.
+  status find(uint64_t author, time_us time, backup_manifest& out);
+
+  /// Returns why `by` must not add a backup, apart from timelines. Adds the errors of damaged
+  /// manifests to `skipped`.
   status admit(const standing& by, std::vector<std::string>& skipped);
-
-  /// Fences the parent of `by`, and the maker of the last backup unless that is a copy.
-  status take_over(const standing& by);
 
   /// Reads an index or a piece, and checks it against its name.
   status read(shard_id shard, const std::string& name, stored_index& out);
   status read(shard_id shard, const std::string& name, backup_piece& out);
+
+  /// Decodes the rows of a piece of this shard.
+  status unpack(shard_id shard, const std::string& name, const backup_piece& piece,
+                std::vector<effect>& out) const;
 
   checked_objects& objects() const noexcept {
     return *objects_;
@@ -99,5 +114,8 @@ private:
 };
 
 made_backup summary_of(const backup_manifest& x, const std::string& target);
+
+/// Returns true if an object is damaged or missing, or has another key.
+bool is_damage_in_backup(const status& x);
 
 } // namespace parley

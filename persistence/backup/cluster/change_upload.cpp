@@ -96,7 +96,7 @@ private:
   void begin(std::function<status()> upload) {
     wait_until_left(limits::backup_threads - 1);
     if (failure_.ok())
-      running_.push_back(std::async(std::launch::async, std::move(upload)));
+      running_.push_back(std::async(to_.store().launch_policy(), std::move(upload)));
   }
 
   void wait_until_left(size_t count) {

@@ -2,15 +2,11 @@
 
 #include "persistence/backup/cluster/change_replay.hpp"
 #include "persistence/backup/node/needed_files.hpp"
-#include "persistence/backup/restored_state.hpp"
 #include "persistence/disk_cipher.hpp"
 #include "persistence/files/file_completion.hpp"
 #include "persistence/memory_store.hpp"
-#include "persistence/objects/fence.hpp"
 #include "persistence/rocks/rocks_store.hpp"
-#include "persistence/secrets.hpp"
 #include "persistence/store_check.hpp"
-#include "schema/cluster_settings.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/backups.hpp"
 #include "schema/record.hpp"
@@ -25,29 +21,19 @@ namespace parley {
 
 namespace {
 
-status write_one(store& rows, const effect& change) {
-  return rows.write({&change, 1});
-}
-
-status load_piece(const stored_backup& from, shard_id shard, const std::string& name, store& rows,
-                  const restore_progress& progress) {
+status load_piece(const stored_backup& from, shard_id shard, const std::string& name,
+                  const restore_site& to) {
   backup_piece piece;
-  if (auto read = from.target.read(shard, name, piece); !read.ok())
-    return read;
   std::vector<effect> batch;
+  auto done = from.target->read(shard, name, piece);
+  if (done.ok())
+    done = from.target->unpack(shard, name, piece, batch);
+  if (done.ok())
+    done = to.rows.write(batch);
   uint64_t bytes = 0;
-  for (auto& entry : piece.entries) {
-    auto change = decode_effects(entry);
-    auto is_of_shard = [shard](const row& x) {
-      return keys::group_of(x.key) == group_id{shard.value};
-    };
-    if (!change || !std::ranges::all_of(change->rows, is_of_shard))
-      return from.target.objects().damaged(backup_target::folder_of(shard) + name);
-    batch.push_back(*std::move(change));
+  for (auto& entry : piece.entries)
     bytes += entry.size_bytes();
-  }
-  auto written = rows.write(batch);
-  return written.ok() ? progress(bytes) : written;
+  return done.ok() ? to.progress(bytes) : done;
 }
 
 using part_namer = std::function<std::string(uint64_t part)>;
@@ -70,30 +56,31 @@ part_reader checked_parts(checked_objects& in, part_namer name_of, const file_re
 part_reader parts_in_changes(const stored_backup& from, const file_ref& file,
                              const file_in_changes& at, const restore_progress& progress) {
   return checked_parts(
-    from.target.objects(), [&at](uint64_t part) { return at.name + std::to_string(part); }, file,
+    from.target->objects(), [&at](uint64_t part) { return at.name + std::to_string(part); }, file,
     progress);
 }
 
 /// Loads the rows of the backup, applies the changes, and then loads the files that the rows name.
 struct shard_loader {
   const stored_backup& from;
-  shard_set shards;
-  store& rows;
-  const file_sink& take_file;
-  const restore_progress& progress;
+  const restore_site& to;
+  frame& settings;
   std::array<stored_index, shard_count> indexes{};
   files_in_changes shipped{};
-  frame settings{}; ///< The last change of shard 0's settings, even if that shard is not loaded.
 
-  status run() {
+  status load_backup() {
     status done;
     for (uint8_t i = 0; done.ok() && i < shard_count; ++i)
-      if (shards[i])
+      if (to.shards[i])
         done = advise(load_rows({i}));
-    if (done.ok())
-      done = replay_changes(from, [this](auto& batch) { return apply(batch); }, shipped, progress);
+    return done;
+  }
+
+  status load_changes(size_t first) {
+    auto done = replay_changes(
+      from, first, [this](auto& batch) { return apply(batch); }, shipped, to.progress);
     for (uint8_t i = 0; done.ok() && i < shard_count; ++i)
-      if (shards[i])
+      if (to.shards[i])
         done = load_files({i});
     return done;
   }
@@ -101,16 +88,17 @@ struct shard_loader {
   status advise(status x) const {
     if (is_damage_in_backup(x))
       x.text += "; an earlier backup may be whole, so restore a moment before "
-                + in_utc(from.changes.empty() ? from.manifest.time : from.backup_time);
+                + in_utc(from.path.backup_time);
     return x;
   }
 
   status load_rows(shard_id shard) {
     auto& index = indexes[shard.value];
-    auto done = from.target.read(shard, from.manifest.shards[shard.value].index, index);
-    for (auto& name : index.pieces)
-      if (done.ok())
-        done = load_piece(from, shard, name, rows, progress);
+    auto done = from.target->read(shard, from.manifest.shards[shard.value].index, index);
+    for (auto names : {&index.pieces, &index.deltas})
+      for (auto& name : *names)
+        if (done.ok())
+          done = load_piece(from, shard, name, to);
     return done;
   }
 
@@ -121,10 +109,10 @@ struct shard_loader {
         if (x.key == of_settings)
           settings = x.value;
         if (auto shard = static_cast<uint8_t>(x.key.bytes()[0]);
-            shard < shard_count && shards[shard])
+            shard < shard_count && to.shards[shard])
           change.put(x.key, std::move(x.value));
       }
-    return rows.write(batch);
+    return to.rows.write(batch);
   }
 
   status load_files(shard_id shard) {
@@ -132,7 +120,7 @@ struct shard_loader {
     status done;
     std::vector<file_ref> page;
     for (needed_files needed{shard}; done.ok() && !needed.ended();) {
-      done = needed.read_page(rows, page);
+      done = needed.read_page(to.rows, page);
       for (auto& file : page)
         if (done.ok())
           done = load_file(shard, file);
@@ -144,53 +132,52 @@ struct shard_loader {
   status load_file(shard_id shard, const file_ref& file) const {
     auto& index = indexes[shard.value];
     auto name_of = [this, shard, &file, &index](uint64_t part) {
-      return backup_target::folder_of(shard) + from.target.name_of(file, part, index);
+      return backup_target::folder_of(shard) + from.target->name_of(file, part, index);
     };
     if (std::binary_search(index.files.begin(), index.files.end(), file))
-      return advise(
-        take_file(shard, file, checked_parts(from.target.objects(), name_of, file, progress)));
+      return advise(to.take_file(
+        shard, file, checked_parts(from.target->objects(), name_of, file, to.progress)));
     auto at = shipped.find(file);
     if (at == shipped.end())
       return {};
     return from.with_way_around(
       at->second.shipment,
-      take_file(shard, file, parts_in_changes(from, file, at->second, progress)));
+      to.take_file(shard, file, parts_in_changes(from, file, at->second, to.progress)));
   }
 };
 
-// -- restoring --------------------------------------------------------------------------------
-
-/// Leaves `out` null if the shard has no settings.
-status read_settings(const stored_backup& from, shard_id shard, settings_ptr& out) {
-  stored_index index;
-  auto done = from.target.read(shard, from.manifest.shards[shard.value].index, index);
-  auto wanted = keys::settings(shard);
-  for (auto& name : index.pieces) {
-    backup_piece piece;
-    if (done.ok())
-      done = from.target.read(shard, name, piece);
-    for (auto& entry : piece.entries)
-      for (auto found = decode_effects(entry).value_or(effect{}); auto& x : found.rows) {
-        if (x.key == wanted && !(out = decode_settings(x.value.bytes())))
-          return {ec::file_damaged, "the settings in the backup are damaged"};
-        if (x.key >= wanted)
-          return done;
-      }
+/// Finds rows in the pieces of one shard, and reads each piece at most once.
+class piece_reader {
+public:
+  piece_reader(backup_target& in, shard_id shard) : in_(in), shard_(shard) {
+    // nop
   }
-  return done;
-}
 
-/// Every founder must write the same bytes, also one that does not load shard 0.
-status new_settings(const stored_backup& from, const frame& shipped, restore_as choice,
-                    frame& out) {
-  auto known = shipped.empty() ? nullptr : decode_settings(shipped.bytes());
-  if (auto read = known ? status{} : read_settings(from, {0}, known); !read.ok())
-    return read;
-  auto& made = from.manifest;
-  out = encode(settings_after_restore(known ? *known : cluster_settings{},
-                                      {choice, made.time, std::max(made.time, made.until)}));
-  return {};
-}
+  /// Returns no rows after a failure.
+  const std::vector<row>& rows_of(const std::string& name) {
+    auto [at, is_new] = known_.try_emplace(name);
+    backup_piece piece;
+    std::vector<effect> batch;
+    if (is_new && failure.ok())
+      if (failure = in_.read(shard_, name, piece); failure.ok())
+        failure = in_.unpack(shard_, name, piece, batch);
+    for (auto& x : batch)
+      at->second.insert(at->second.end(), x.rows.begin(), x.rows.end());
+    return at->second;
+  }
+
+  bool begins_before(const std::string& name, const key& at) {
+    auto& rows = rows_of(name);
+    return !rows.empty() && rows.front().key < at;
+  }
+
+  status failure;
+
+private:
+  backup_target& in_;
+  shard_id shard_;
+  std::map<std::string, std::vector<row>> known_;
+};
 
 // -- verifying --------------------------------------------------------------------------------
 
@@ -236,7 +223,7 @@ status verify_shard(const stored_backup& x, shard_id shard, const std::filesyste
     if (!is_damage_in_backup(whole))
       return whole;
     // The verifying program may lack the right to write there.
-    (void)x.target.objects().store().put(x.target.damage_note(shard, &file), whole.text);
+    (void)x.target->objects().store().put(x.target->damage_note(shard, &file), whole.text);
     damage = whole;
     return status{};
   };
@@ -245,9 +232,9 @@ status verify_shard(const stored_backup& x, shard_id shard, const std::filesyste
   if (is_small)
     rows = std::make_unique<memory_store>();
   auto done = is_small ? status{} : open_rocks_store(scratch, options, rows);
-  if (done.ok())
-    done =
-      load_shards({x.target, x.manifest}, shard_set{}.set(shard.value), *rows, take_file, progress);
+  stored_backup base{x.target, x.manifest, {x.path.author, x.path.backup_time}};
+  if (frame unused; done.ok())
+    done = load_shards(base, {shard_set{}.set(shard.value), *rows, take_file, progress}, unused);
   if (!done.ok() || !damage.ok())
     return done.ok() ? damage : done;
   return check_rows(*rows, shard, files, x.manifest.shards[shard.value].missing_files);
@@ -255,7 +242,7 @@ status verify_shard(const stored_backup& x, shard_id shard, const std::filesyste
 
 status verify_changes(const stored_backup& x, const restore_progress& progress) {
   files_in_changes files;
-  auto done = replay_changes(x, [](auto&) { return status{}; }, files, progress);
+  auto done = replay_changes(x, 0, [](auto&) { return status{}; }, files, progress);
   for (auto& [file, at] : files)
     if (done.ok())
       done = x.with_way_around(at.shipment,
@@ -265,11 +252,65 @@ status verify_changes(const stored_backup& x, const restore_progress& progress) 
   return done;
 }
 
+status verify_state(const stored_backup& x, const std::filesystem::path& scratch,
+                    const restore_progress& progress) {
+  status done;
+  status damage;
+  std::error_code ignored;
+  for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
+    std::filesystem::remove_all(scratch, ignored);
+    done = verify_shard(x, {i}, scratch, progress);
+    if (is_damage_in_backup(done)) {
+      damage = damage.ok() ? done : damage;
+      done = {};
+    }
+  }
+  std::filesystem::remove_all(scratch, ignored);
+  if (done.ok() && !damage.ok())
+    done = {damage.code, damage.text + "; the next backup replaces damaged objects"};
+  if (done.ok())
+    done = verify_changes(x, progress);
+  if (!done.ok() && done.code != ec::stopping)
+    done.text = "the backup of " + in_utc(x.manifest.time) + " cannot be restored: " + done.text;
+  return done;
+}
+
 } // namespace
 
-status load_shards(const stored_backup& from, shard_set shards, store& rows,
-                   const file_sink& take_file, const restore_progress& progress) {
-  return shard_loader{from, shards, rows, take_file, progress}.run();
+status load_shards(const stored_backup& from, const restore_site& to, frame& settings) {
+  shard_loader loader{from, to, settings};
+  auto done = loader.load_backup();
+  return done.ok() ? loader.load_changes(0) : done;
+}
+
+status load_changes(const stored_backup& from, size_t first, const restore_site& to,
+                    frame& settings) {
+  return shard_loader{from, to, settings}.load_changes(first);
+}
+
+status read_backup_rows(const stored_backup& from, shard_id shard, std::string_view kinds,
+                        std::map<key, frame>& out) {
+  stored_index index;
+  if (auto read = from.target->read(shard, from.manifest.shards[shard.value].index, index);
+      !read.ok())
+    return read;
+  piece_reader pieces{*from.target, shard};
+  auto take = [&](const std::string& name) {
+    for (auto& x : pieces.rows_of(name))
+      if (kinds.find(x.key.bytes()[1]) != kinds.npos)
+        out[x.key] = x.value;
+  };
+  for (auto kind : kinds) {
+    auto range = keys::with_prefix(key{}.byte(shard.value).byte(static_cast<uint8_t>(kind)));
+    auto at = std::ranges::partition_point(
+      index.pieces, [&](auto& name) { return pieces.begins_before(name, range.from); });
+    for (at -= at != index.pieces.begin() ? 1 : 0;
+         at != index.pieces.end() && pieces.begins_before(*at, range.to); ++at)
+      take(*at);
+  }
+  std::ranges::for_each(index.deltas, take);
+  std::erase_if(out, [](auto& x) { return x.second.empty(); });
+  return pieces.failure;
 }
 
 effect beginning_of_restore() {
@@ -296,60 +337,24 @@ effect rows_of_node(const backup_manifest& manifest, const incarnation& next, sh
   return result;
 }
 
-status restore_shards(const stored_backup& from, restore_as choice, shard_set shards, store& rows,
-                      const std::filesystem::path& data_dir, const file_sink& take_file,
-                      const restore_progress& progress) {
-  auto next = from.standing_of(choice);
-  frame settings;
-  auto done = check_restore_choice(from.manifest.incarnation, choice);
-  if (done.ok() && choice == restore_as::takeover)
-    done = put_fence(from.target.objects(), next, next.self.parent);
-  if (done.ok())
-    done = write_one(rows, beginning_of_restore());
-  shard_loader loader{from, shards, rows, take_file, progress};
-  if (done.ok())
-    done = loader.run();
-  if (done.ok())
-    done = loader.advise(new_settings(from, loader.settings, choice, settings));
-  auto ending = rows_of_node(from.manifest, next.self, shards, settings);
-  std::error_code ignored;
-  std::filesystem::remove(data_dir / "service.token",
-                          ignored); // An attempt before may have left it.
-  if (done.ok() && next.self.copy)
-    done = end_service_tokens(rows, ending);
-  else if (done.ok() && !from.manifest.service_token.empty())
-    done = write_secret(data_dir / "service.token", from.manifest.service_token);
-  return done.ok() ? write_one(rows, ending) : done;
-}
-
 effect end_of_restore() {
   effect result;
   result.erase(keys::restoring());
   return result;
 }
 
-status verify_backup(const stored_backup& x, const std::filesystem::path& scratch,
-                     const restore_progress& progress) {
-  status done;
-  status damage;
-  std::error_code ignored;
-  for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
-    std::filesystem::remove_all(scratch, ignored);
-    done = verify_shard(x, {i}, scratch, progress);
-    if (is_damage_in_backup(done)) {
-      damage = damage.ok() ? done : damage;
-      done = {};
-    }
-  }
-  std::filesystem::remove_all(scratch, ignored);
-  if (done.ok() && !damage.ok())
-    done = {damage.code, damage.text + "; the next backup replaces damaged objects"};
+status verify_backup(backup_target& in, const restore_wish& wish,
+                     const std::filesystem::path& scratch, stored_backup& out,
+                     const std::function<restore_progress()>& chosen) {
+  std::vector<std::string> skipped;
+  auto done = choose_restore(in, wish, out, skipped);
+  if (done.ok() && !skipped.empty())
+    done = {ec::file_damaged, skipped.front() + ": make a new backup"};
   if (done.ok())
-    done = verify_changes(x, progress);
-  if (done.code == ec::stopping)
-    return done;
-  if (!done.ok())
-    done.text = "the backup of " + in_utc(x.manifest.time) + " cannot be restored: " + done.text;
+    done = verify_state(out, scratch, chosen());
+  // The verifying program may lack the right to write there.
+  if (is_damage_in_backup(done) && !wish.names_time() && out.path.backup_time != 0)
+    (void)shipments::note_damage(in, out.live, done.text);
   return done;
 }
 

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
 
 namespace parley {
 
@@ -16,9 +17,26 @@ using restore_progress = std::function<status(uint64_t bytes)>;
 /// Takes one file of a shard out of a backup.
 using file_sink = std::function<status(shard_id, const file_ref&, const part_reader&)>;
 
-/// Loads the rows and files of some shards, and nothing else.
-status load_shards(const stored_backup& from, shard_set shards, store& rows,
-                   const file_sink& take_file, const restore_progress& progress);
+/// Where a restore puts some shards.
+struct restore_site {
+  shard_set shards;
+  store& rows;
+  file_sink take_file;
+  restore_progress progress;
+};
+
+/// Loads the rows and files of the shards, and nothing else. Sets `settings` to the last change of
+/// shard 0's settings, even if that shard is not loaded.
+status load_shards(const stored_backup& from, const restore_site& to, frame& settings);
+
+/// Does the same for shards that have the backup, and the changes before `from.changes[first]`.
+status load_changes(const stored_backup& from, size_t first, const restore_site& to,
+                    frame& settings);
+
+/// Adds a shard's rows of some kinds to `out`, as the backup has them without its changes. Reads
+/// only the pieces that it needs.
+status read_backup_rows(const stored_backup& from, shard_id shard, std::string_view kinds,
+                        std::map<key, frame>& out);
 
 /// Empties all shards, and keeps nodes from starting in the store until end_of_restore().
 effect beginning_of_restore();
@@ -27,23 +45,16 @@ effect beginning_of_restore();
 effect rows_of_node(const backup_manifest& manifest, const incarnation& next, shard_set shards,
                     const frame& settings);
 
-/// Loads some shards into a store that no node has started with, and writes `service.token` into
-/// `data_dir` unless it is a copy. No node starts there until the caller has written
-/// end_of_restore(); a second call begins anew.
-///
-/// The store gets a new incarnation, whose id is drawn at the first start, and the settings of
-/// restored_state.hpp. A takeover first fences its parent in the target.
-status restore_shards(const stored_backup& from, restore_as choice, shard_set shards, store& rows,
-                      const std::filesystem::path& data_dir, const file_sink& take_file,
-                      const restore_progress& progress);
-
 effect end_of_restore();
 
-/// Restores one shard after the other into `scratch`, which it makes and removes. Checks the rows
-/// as `parleyctl store check` does, and each file against its hash. Goes on after damage,
-/// notes damaged files in the target for the next backup, and returns the first error. Of shipped
-/// changes it checks that all objects are there and whole.
-status verify_backup(const stored_backup& x, const std::filesystem::path& scratch,
-                     const restore_progress& progress);
+/// Chooses a state, calls `chosen` to get a progress for it, and restores one shard after the other
+/// into `scratch`, which it makes and removes. Checks the rows as `parleyctl store check` does, and
+/// each file against its hash. Of shipped changes it checks that all objects are there and whole.
+///
+/// Goes on after damage, and returns the first error. Notes in the target make the next backup
+/// replace damaged files, and make continuous backup begin a new chain.
+status verify_backup(backup_target& in, const restore_wish& wish,
+                     const std::filesystem::path& scratch, stored_backup& out,
+                     const std::function<restore_progress()>& chosen);
 
 } // namespace parley

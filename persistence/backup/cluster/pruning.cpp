@@ -2,6 +2,7 @@
 
 #include "persistence/backup/cluster/restore_point.hpp"
 #include "persistence/backup/cluster/shipments.hpp"
+#include "persistence/objects/fence.hpp"
 #include "persistence/objects/file_parts.hpp"
 #include "schema/limits/backups.hpp"
 
@@ -23,7 +24,9 @@ public:
   status run() {
     std::vector<listed_backup> dropped;
     std::vector<listed_backup> current;
-    auto done = target_.read_all(backup_target::dropped, dropped);
+    auto done = find_takeover();
+    if (done.ok())
+      done = target_.read_all(backup_target::dropped, dropped);
     if (done.ok())
       done = target_.read_all(backup_target::current, current);
     for (auto all : {&dropped, &current})
@@ -34,65 +37,85 @@ public:
       done = forget_dropped(dropped);
     if (done.ok())
       done = drop_old(current);
-    for (auto folder : {shipments::folder, shipments::changes_folder})
+    for (auto prefix : {shipments::folder, shipments::changes_folder, shipments::damage_prefix})
       if (done.ok() && !remaining_.empty() && !lacks_key_)
-        done = remove_shipped(folder);
+        done = remove_shipped(prefix);
     status damage;
     for (uint8_t i = 0; done.ok() && !remaining_.empty() && i < shard_count; ++i)
       if (done = remove_objects({i}); is_damage_in_backup(done))
         damage = std::exchange(done, {});
+    if (done.ok())
+      done = flush();
     return done.ok() ? damage : done;
   }
 
 private:
+  status find_takeover() {
+    uint64_t unused = 0;
+    auto done = read_timelines(target_, timelines_, unused);
+    took_over_ = how_.by.took_over;
+    if (!timelines_.empty() && timelines_.back().id == how_.by.self.id
+        && (took_over_ == 0 || timelines_.size() > 1))
+      took_over_ = std::max(took_over_, timelines_.back().record.began);
+    return done;
+  }
+
   status forget_dropped(std::vector<listed_backup>& all) {
-    constexpr std::chrono::microseconds stays = limits::backup_dropped_for;
-    auto oldest =
-      std::string{backup_target::dropped} + backup_target::name_of_time(how_.now - stays.count());
+    auto oldest = std::string{backup_target::dropped}
+                  + backup_target::name_of_time(how_.now - in_us(limits::backup_dropped_for));
     for (auto& x : all) {
       auto is_over = x.name < oldest;
-      if (auto removed = is_over ? store_.remove(x.name) : status{}; !removed.ok())
-        return removed;
+      if (is_over)
+        garbage_.push_back(x.name);
       lacks_key_ = lacks_key_ || (!is_over && x.state.code == ec::forbidden);
       if (x.state.ok())
         (is_over ? forgotten_ : remaining_).push_back(std::move(x.manifest));
     }
-    return {};
+    return flush();
   }
 
   status drop_old(std::vector<listed_backup>& all) {
     uint32_t newer = 0;
     status done;
     for (auto at = all.rbegin(); done.ok() && at != all.rend(); ++at) {
-      auto& manifest = at->manifest;
       auto is_old = newer >= how_.keep;
-      if (!at->state.ok()) {
-        lacks_key_ = lacks_key_ || (!is_old && at->state.code == ec::forbidden);
-        done = is_old ? store_.remove(at->name) : status{};
-        continue;
+      if (may_delete(*at)) {
+        newer += at->state.ok() && !at->manifest.extra ? 1 : 0;
+        done = is_old && !is_spared(*at) ? drop(*at) : status{};
       }
-      if (how_.by.inherits(manifest.incarnation.id, manifest.time)) {
-        newer += manifest.extra ? 0 : 1;
-        done = is_old && !is_spared(manifest) ? drop(*at) : status{};
-      }
-      remaining_.push_back(std::move(manifest));
+      lacks_key_ = lacks_key_ || at->state.code == ec::forbidden;
+      if (at->state.ok())
+        remaining_.push_back(std::move(at->manifest));
     }
     return done;
   }
 
+  /// The author of an unreadable manifest is unknown. One from after the takeover is the
+  /// incarnation's own, unless that shares the target as an undecided restore.
+  bool is_own(const listed_backup& x) const {
+    if (x.state.ok())
+      return x.manifest.incarnation.id == how_.by.self.id;
+    return !how_.by.is_undecided() && x.time() > took_over_;
+  }
+
+  bool may_delete(const listed_backup& x) const {
+    return is_own(x) || x.time() <= took_over_ || how_.by.inherits(incarnation::unknown, x.time());
+  }
+
   /// A takeover may have been a mistake, or may have restored the wrong backup.
-  bool is_spared(const backup_manifest& x) const {
-    constexpr std::chrono::microseconds stays = limits::backup_dropped_for;
-    return x.incarnation.id != how_.by.self.id && how_.by.took_over != 0
-           && how_.now < how_.by.took_over + stays.count();
+  bool is_spared(const listed_backup& x) const {
+    return !is_own(x) && took_over_ != 0
+           && how_.now < took_over_ + in_us(limits::backup_dropped_for);
   }
 
   /// The manifest is copied as it is stored, so it keeps the key of the objects that it names.
   status drop(const listed_backup& x) {
     auto name = std::string{backup_target::dropped} + backup_target::name_of_time(how_.now) + "-"
-                + backup_target::name_of_time(x.manifest.time);
+                + backup_target::name_of_time(x.time());
     std::string bytes;
-    auto kept = store_.get(x.name, bytes);
+    auto kept = check_fence(target_.objects(), how_.by);
+    if (kept.ok())
+      kept = store_.get(x.name, bytes);
     if (kept.ok())
       kept = store_.put(name, bytes);
     return kept.ok() ? store_.remove(x.name) : kept;
@@ -108,6 +131,7 @@ private:
       if (auto whole = target_.read(shard, index, found); !whole.ok())
         return whole;
       out.insert(found.pieces.begin(), found.pieces.end());
+      out.insert(found.deltas.begin(), found.deltas.end());
       for (auto& file : found.files)
         for (uint64_t part = 0; part < parts_of(file); ++part)
           out.insert(target_.name_of(file, part, found));
@@ -141,14 +165,18 @@ private:
     auto is_own = x.incarnation == how_.by.self.id;
     if (is_own ? x.beat >= how_.shipping_from : how_.by.is_undecided())
       return true;
-    return std::ranges::any_of(remaining_, [&x](const backup_manifest& backup) {
-      return backup.incarnation.id == x.incarnation && backup.after != 0 && backup.after <= x.beat;
+    auto start = find_start(timelines_, x.incarnation);
+    return std::ranges::any_of(remaining_, [&x, start](const backup_manifest& backup) {
+      if (backup.incarnation.id == x.incarnation)
+        return backup.after != 0 && backup.after <= x.beat;
+      return start != nullptr && start->record.path.author == backup.incarnation.id
+             && start->record.path.backup_time == backup.time;
     });
   }
 
-  status remove_shipped(std::string_view folder) {
+  status remove_shipped(std::string_view prefix) {
     std::vector<std::string> stored;
-    auto done = store_.list(std::string{folder}, stored);
+    auto done = store_.list(std::string{prefix}, stored);
     for (auto& path : stored)
       if (auto name = shipment_name::parse(path);
           done.ok() && (name ? !is_needed(*name) : path.ends_with(".partial")))
@@ -157,13 +185,27 @@ private:
   }
 
   status remove(const std::string& path) {
-    return how_.may_go_on() ? store_.remove(path)
-                            : status{ec::retry, "this node has lost touch with its cluster"};
+    garbage_.push_back(path);
+    return garbage_.size() < limits::objects_removed_at_once ? status{} : flush();
+  }
+
+  /// A successor writes only after its fence, so a listing from before that has none of its
+  /// objects.
+  status flush() {
+    if (garbage_.empty())
+      return {};
+    if (!how_.may_go_on())
+      return {ec::retry, "this node has lost touch with its cluster"};
+    auto unfenced = check_fence(target_.objects(), how_.by);
+    return unfenced.ok() ? store_.remove_all(std::exchange(garbage_, {})) : unfenced;
   }
 
   backup_target& target_;
   object_store& store_;
   const pruning& how_;
+  std::vector<timeline> timelines_;
+  time_us took_over_ = 0; ///< When the incarnation last became the live one; 0: it always was.
+  std::vector<std::string> garbage_; ///< The next batch.
   std::vector<backup_manifest> remaining_;
   std::vector<backup_manifest> forgotten_;
   bool lacks_key_ = false;

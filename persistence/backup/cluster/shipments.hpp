@@ -18,7 +18,7 @@ struct shipment_name {
   /// Returns the beginning of the names of one node's pieces and files in this shipment.
   std::string prefix_of(node_id node) const;
 
-  /// Reads the name of a shipment. In that of a piece or file it finds only incarnation and beat.
+  /// Reads the name of a shipment. In that of another object it finds only incarnation and beat.
   static std::optional<shipment_name> parse(const std::string& path);
 };
 
@@ -27,12 +27,16 @@ constexpr uint64_t first_beat_of(uint64_t term) noexcept {
   return term << 32;
 }
 
+/// The first shipment of a takeover continues this beat, which stands for the restored state.
+inline constexpr uint64_t beat_of_restored_state = 1;
+
 /// The objects of continuous backup. DO NOT CHANGE their names; the parts before NODE, and all
 /// parts of a shipment's name, are 16 hexadecimal digits:
 ///
 ///   shipments/INCARNATION-BEAT-PREVIOUS-TIME    a shipment
 ///   changes/INCARNATION-BEAT.NODE.pNUMBER       a backup_piece with stamped entries
 ///   changes/INCARNATION-BEAT.NODE.fNUMBER.PART  a part of a user's file
+///   damaged/chain-INCARNATION-BEAT              a verification failed at or before that shipment
 namespace shipments {
 
 inline constexpr std::string_view folder = "shipments/";
@@ -43,10 +47,20 @@ status list(backup_target& in, uint64_t incarnation, std::vector<shipment_name>&
 
 status read(backup_target& in, const shipment_name& name, shipment& out);
 
-/// Returns the shipments that follow a backup without a gap, up to the newest one. Two leaders may
-/// have continued one shipment, and then the later one counts.
-std::vector<shipment_name> chain_after(const backup_manifest& backup,
-                                       const std::vector<shipment_name>& all);
+/// Returns the shipments that follow the beat `after` without a gap, up to the newest one, or to
+/// the one with the beat `last`. Two leaders may have continued one shipment, and then the later
+/// one counts.
+std::vector<shipment_name> chain_after(uint64_t after, const std::vector<shipment_name>& all,
+                                       uint64_t last = UINT64_MAX);
+
+/// Notes that the incarnation's newest shipment cannot be restored. Its leader then begins a new
+/// chain, and makes a backup.
+status note_damage(backup_target& in, uint64_t incarnation, const std::string& why);
+
+/// Sets `beat` to that of the newest shipment with such a note, or to 0.
+status find_damage(backup_target& in, uint64_t incarnation, uint64_t& beat);
+
+inline constexpr std::string_view damage_prefix = "damaged/chain-";
 
 } // namespace shipments
 

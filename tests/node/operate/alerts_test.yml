@@ -24,6 +24,7 @@ tests:
       - {series: 'parley_backup_lag_seconds{instance="a"}', values: '3 90x200'}
       - {series: 'parley_backup_failed{instance="a"}', values: '0 1x200'}
       - {series: 'parley_restore_undecided{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_restore_unreviewed{instance="a"}', values: '0 1x200'}
       - {series: 'parley_settings_differ{instance="a"}', values: '0 1x200'}
       - {series: 'parley_uploads_refused{instance="a"}', values: '0 1x200'}
       - {series: 'parley_unfit_to_lead{instance="a"}', values: '0 1x200'}
@@ -60,6 +61,7 @@ tests:
           - {labels: '{alertname="ParleyBackupFailed"}', value: 1}
           - {labels: '{alertname="ParleyBackupLags"}', value: 1}
           - {labels: '{alertname="ParleyRestoreUndecided"}', value: 1}
+          - {labels: '{alertname="ParleyRestoreUnreviewed"}', value: 1}
           - {labels: '{alertname="ParleySettingsDiffer"}', value: 1}
           - {labels: '{alertname="ParleyUploadsRefused"}', value: 1}
           - {labels: '{alertname="ParleyUnfitToLead"}', value: 1}

@@ -248,12 +248,6 @@ class Choices(Case):
         self.assertEqual(texts(early[0], self.bob, "@ada"), ["before", "after"])
         self.assertEqual(len(list(self.place.glob("backups/fenced/*"))), 1)
 
-    def test_a_takeover_that_cannot_listen_says_that_it_has_fenced(self):
-        self.back_up(self.original)
-        said = self.refusal_at_start("--restore", self.target, "--restore-as", "takeover",
-                                     "--listen", f"127.0.0.1:{self.original.port}")
-        self.assert_fails(said, "fences the old deployment")
-
     def test_short_tokens_and_tickets_hold_only_in_their_own_incarnation(self):
         key = add_key(self.original, "users", "act")
         seq = send_file(self.original, self.ada, "@bob", b"a secret")

@@ -191,6 +191,8 @@ class Double(Store):
         if query == "versioning=":
             status = "<Status>Enabled</Status>" if self.keeps_versions else ""
             return 200, f"<VersioningConfiguration>{status}</VersioningConfiguration>".encode()
+        if query == "delete=":
+            return self.delete_batch(fields, body)
         if not name:
             return 200, self.page(dict(urllib.parse.parse_qsl(query)))
         if method == "PUT":
@@ -200,6 +202,13 @@ class Double(Store):
         elif name not in self.objects:
             return error(404, "NoSuchKey")
         return 200, self.objects.get(name, b"") if method == "GET" else b""
+
+    def delete_batch(self, fields, body):
+        if fields["content-md5"] != md5_of(body):
+            return 400, b"<Error><Code>InvalidRequest</Code></Error>"
+        for name in re.findall("<Key>(.*?)</Key>", body.decode()):
+            self.objects.pop(name, None)
+        return 200, b"<DeleteResult/>"
 
     def page(self, query):
         prefix, after = query.get("prefix", ""), query.get("continuation-token", "+/=")[3:]

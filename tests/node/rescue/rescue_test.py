@@ -3,11 +3,13 @@
 import contextlib
 import http.client
 import shutil
+import signal
 import subprocess
+import time
 import unittest
 
 from app_backend import LONG
-from http_node import Cluster
+from http_node import Cluster, Node
 from ports import free_port
 from rescuing import NodeFrom, Rescues, fingerprint, operating
 from webhook_receiver import wait_for
@@ -118,6 +120,33 @@ class Sources(Rescues):
         self.assertEqual(operating.download(self.node, ada, "@ada", 1), b"plan")
         self.assertIn("unused_replicas", self.go_on_from(overruled, "--target", target))
         self.assertEqual(self.texts(ada, "@ada")[1:], ["shipped"])
+
+    def test_the_changes_of_a_rescued_node_continue_the_rescued_state_at_once(self) -> None:
+        self.found_alone()
+        ada, target = self.node.account("ada"), self.place / "backups"
+
+        def shipped() -> int:
+            return int(self.node.operate("GET", "backups").json.get("shipped") or 0)
+        operating.insist(self.node, "backup", "schedule", str(target), "--every", "6h",
+                         "--continuous")
+        wait_for(shipped)
+        self.node.process.send_signal(signal.SIGSTOP)
+        hidden = target.rename(self.place / "hidden")
+        target.touch()  # Nothing is shipped meanwhile.
+        self.node.process.send_signal(signal.SIGCONT)
+        self.send(ada, "@ada", "only on the disk")
+        disk = self.disk_after_kill()
+        target.unlink()
+        hidden.rename(target)
+        self.go_on_from(disk, "--target", target)
+        self.send(ada, "@ada", "afterwards")
+        sent = time.time_ns() // 1000
+        wait_for(lambda: shipped() > sent)
+        self.node.kill()
+        for own_backup in sorted(target.glob("backups/*"))[2:]:
+            own_backup.unlink()
+        self.node = self.enterContext(Node("--restore", str(target), "--restore-as", "copy"))
+        self.assertEqual(self.texts(ada, "@ada"), ["only on the disk", "afterwards"])
 
     def test_an_encrypted_node_with_a_bucket_is_rescued_and_fenced(self) -> None:
         data_key = ("--data-key", operating.key_file(self.place))

@@ -110,7 +110,9 @@ class Deletion(Tenants):
             said = self.ask(self.key, f"GET {self.path}")
             return said.status == 404 or progress in said.json
         self.does(self.key, f"DELETE {self.path}")
-        wait_for(lambda: self.node.operate("GET", "audit?containing=delete-tenant").json["lines"])
+        wait_for(lambda: any(
+            f"tenant={self.doomed.tenant}" in x
+            for x in self.node.operate("GET", "audit?containing=delete-tenant").json["lines"]))
         self.rows()
         for progress in ("deleted_conversations", "deleted_users"):
             wait_for(lambda x=progress: has_reached(x))

@@ -284,6 +284,15 @@ void add_backup_commands(CLI::App& to, options& out) {
   backup->add_subcommand("cancel", "Cancels running backups and verifications")
     ->fallthrough()
     ->callback([&out] { out.job = cancel_backups; });
+  auto review = backup->add_subcommand(
+    "review", "Lists the revocations and erasures that a restore to an earlier moment has undone");
+  auto revoke = review->fallthrough()->add_flag(
+    "--revoke", words->revoke, "Revokes the listed keys, passwords and devices again");
+  review->add_flag("--accept", words->accept, "Keeps that access, and ends the alert")
+    ->excludes(revoke);
+  review->callback([&out, words] {
+    out.job = [words](const options& how) { return review_restore(how, *words); };
+  });
   auto takeover = backup->add_subcommand(
     "take-over", "Makes a restored deployment replace its original, and fences the original "
                  "(stops it from writing)");

@@ -26,6 +26,8 @@ struct backup_words {
   bool cluster = false;
   bool off = false;
   bool continuous = false;
+  bool revoke = false;
+  bool accept = false;
   uint64_t every = 0; ///< Seconds.
   time_us before = 0;
   time_us moment = 0;

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/commands/cluster_backup_commands.hpp"
 
-#include "persistence/backup/cluster/cluster_restore.hpp"
+#include "persistence/backup/cluster/access_review.hpp"
+#include "persistence/backup/cluster/restore_job.hpp"
 #include "persistence/data_directory.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "schema/id_text.hpp"
@@ -25,12 +26,6 @@ namespace {
 void or_fail(const status& x) {
   if (!x.ok())
     throw command_failed{failed, x.text};
-}
-
-bool has_cancelled(const admin::reply_body& x) {
-  auto found = std::get_if<facts>(&x);
-  auto flag = found != nullptr ? find_fact(*found, "cancelled") : nullptr;
-  return flag != nullptr && std::get<bool>(flag->value);
 }
 
 std::string target_in(const backup_words& words) {
@@ -89,14 +84,10 @@ std::unique_ptr<backup_target> open_target(const backup_words& words) {
   return result;
 }
 
-/// Adds the errors of later backups whose manifests are damaged to `skipped`.
-stored_backup choose_backup(backup_target& in, const backup_words& words,
-                            std::vector<std::string>& skipped) {
+restore_wish wish_in(const backup_words& words) {
   if (words.number != 0)
     throw command_failed{bad_usage, "cluster backups have no numbers: give --before"};
-  stored_backup result{in, {}};
-  or_fail(choose_restore({words.before, words.moment}, result, skipped));
-  return result;
+  return {words.before, words.moment};
 }
 
 fact spans_in(backup_target& target, const std::vector<listed_backup>& backups) {
@@ -111,6 +102,20 @@ fact spans_in(backup_target& target, const std::vector<listed_backup>& backups) 
   return {"spans", fact::list{spans.size()}, std::move(rows)};
 }
 
+fact timelines_in(backup_target& target) {
+  std::vector<timeline> all;
+  uint64_t unused = 0;
+  or_fail(read_timelines(target, all, unused));
+  facts rows;
+  for (auto at = all.rbegin(); at != all.rend(); ++at)
+    rows.push_back({"began",
+                    fact::moment{at->record.began},
+                    {{"incarnation", in_hex(at->id)},
+                     {"parent", in_hex(at->record.parent)},
+                     {"restored-from", fact::moment{at->record.moment}}}});
+  return {"timelines", fact::list{all.size()}, std::move(rows)};
+}
+
 restore_progress shown_on(progress_line& line, const stored_backup& x) {
   return [&line, all = x.manifest.total(&shard_backup::bytes),
           so_far = uint64_t{0}](uint64_t bytes) mutable {
@@ -119,7 +124,7 @@ restore_progress shown_on(progress_line& line, const stored_backup& x) {
   };
 }
 
-status restore_into(const std::filesystem::path& dir, const stored_backup& from, restore_as choice,
+status restore_into(const std::filesystem::path& dir, restore_job& job, restore_as choice,
                     const std::string& data_key) {
   rocks_options options;
   std::unique_ptr<store> rows;
@@ -133,11 +138,52 @@ status restore_into(const std::filesystem::path& dir, const stored_backup& from,
     return files->has(file) ? status{} : write_to_disk(*files, file, read);
   };
   progress_line line{"restore"};
+  if (!done.ok())
+    return done;
+  restore_site site{shard_set{}.set(), *rows, take_file, shown_on(line, job.source())};
+  done = job.load(site);
+  if (done.ok() && choice == restore_as::takeover)
+    done = job.fence_and_catch_up({});
   if (done.ok())
-    done =
-      restore_shards(from, choice, shard_set{}.set(), *rows, dir, take_file, shown_on(line, from));
+    done = job.finish();
+  if (done.ok())
+    done = job.write_service_token(dir);
   auto ending = end_of_restore();
   return done.ok() ? rows->write({&ending, 1}) : done;
+}
+
+void warn_of(const access_review& x) {
+  for (auto& finding : x.findings)
+    warn("the restore undoes a later revocation or erasure: " + in_words(finding));
+  std::ranges::for_each(x.gaps, warn);
+}
+
+uint64_t count_in(const facts& in, std::string_view name) {
+  auto found = find_fact(in, name);
+  auto number = found != nullptr ? std::get_if<int64_t>(&found->value) : nullptr;
+  return number != nullptr ? static_cast<uint64_t>(*number) : 0;
+}
+
+bool flag_in(const facts& in, std::string_view name) {
+  auto found = find_fact(in, name);
+  auto flag = found != nullptr ? std::get_if<bool>(&found->value) : nullptr;
+  return flag != nullptr && *flag;
+}
+
+/// A schedule replaces the whole of the one before.
+void warn_of_changes(const facts& before, const backup_words& words) {
+  if (flag_in(before, "continuous") && !words.continuous)
+    warn(std::string{"continuous backup has ended, so later changes are safe only with the next"}
+         + " backup; to resume it, set the schedule with --continuous");
+  if (auto keep = count_in(before, "keep");
+      keep != words.keep && flag_in(before, "scheduled") && !words.off)
+    warn("--keep was " + std::to_string(keep) + ", and is " + std::to_string(words.keep) + " now"
+         + (words.keep == 0 ? ": no backup is dropped, and erased data stays in the target" : ""));
+}
+
+bool has_cancelled(const admin::reply_body& x) {
+  auto found = std::get_if<facts>(&x);
+  return found != nullptr && flag_in(*found, "cancelled");
 }
 
 } // namespace
@@ -151,7 +197,11 @@ bool names_cluster_backups(const backup_words& words) {
 }
 
 int create_cluster_backup(const options& how, const backup_words& words) {
-  return run_on_node(how, admin::cluster_backup::verb::create, words);
+  auto result = run_on_node(how, admin::cluster_backup::verb::create, words);
+  if (words.keep != 0 && !words.directory.empty())
+    warn("--keep drops all but the newest " + std::to_string(words.keep) + " backups in "
+         + target_in(words) + ", scheduled ones too, with the recovery points before them");
+  return result;
 }
 
 int schedule_cluster_backups(const options& how, const backup_words& words) {
@@ -159,8 +209,11 @@ int schedule_cluster_backups(const options& how, const backup_words& words) {
     return fail(bad_usage, "give a TARGET and --every, or only --off");
   change_operations change{.what = change_operations::verb::schedule,
                            .plan = words.off ? backup_plan{} : plan_in(words)};
-  return show_facts(how,
-                    patient_connection{how}.ask(admin::give_command{admin::every_shard{}, change}));
+  patient_connection node{how};
+  auto before = node.ask(admin::ask_backups{});
+  auto result = node.ask(admin::give_command{admin::every_shard{}, change});
+  warn_of_changes(before, words);
+  return show_facts(how, result);
 }
 
 int list_cluster_backups(const options& how, const backup_words& words) {
@@ -187,6 +240,8 @@ int list_cluster_backups(const options& how, const backup_words& words) {
   facts shown{{"backups", fact::list{rows.size()}, rows}};
   if (std::ranges::any_of(all, [](const listed_backup& x) { return x.manifest.after != 0; }))
     shown.push_back(spans_in(*target, all));
+  if (auto timelines = timelines_in(*target); !timelines.facts.empty())
+    shown.push_back(std::move(timelines));
   if (fact::list count{unreadable.size()}; count.count != 0)
     shown.emplace_back("unreadable", count, std::move(unreadable));
   return show_facts(how, shown);
@@ -199,16 +254,15 @@ int verify_cluster_backup(const options& how, const backup_words& words) {
   if (words.directory.empty())
     return run_on_node(how, admin::cluster_backup::verb::verify, words);
   auto target = open_target(words);
-  std::vector<std::string> skipped;
-  auto backup = choose_backup(*target, words, skipped);
-  if (!skipped.empty())
-    return fail(failed, skipped.front() + ": make a new backup, or give --before");
+  auto wish = wish_in(words);
+  stored_backup backup;
   auto scratch = (words.scratch.empty() ? "/var/tmp" : words.scratch) + "/parley-verify-XXXXXX";
   if (::mkdtemp(scratch.data()) == nullptr)
     return fail(failed, "cannot make " + scratch + ": " + std::strerror(errno) + " (--scratch)");
   {
     progress_line line{"verify"};
-    auto whole = verify_backup(backup, scratch + "/shard", shown_on(line, backup));
+    auto whole = verify_backup(*target, wish, scratch + "/shard", backup,
+                               [&line, &backup] { return shown_on(line, backup); });
     std::error_code ignored;
     std::filesystem::remove_all(scratch, ignored);
     or_fail(whole);
@@ -228,22 +282,28 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
   or_fail(read_key(words.data_key, data_key));
   auto target = open_target(words);
   std::vector<std::string> skipped;
-  auto backup = choose_backup(*target, words, skipped);
+  restore_job job{*target, {wish_in(words), words.choice}};
+  or_fail(job.choose(skipped));
   for (auto& why : skipped)
     warn(why + ", so an earlier backup is restored");
   if (auto there = contents_of(words.to); !there.empty())
     return fail(failed, words.to + " is not empty (" + there.front().filename().string()
                           + "); give an empty directory");
-  if (auto restored = restore_into(words.to, backup, words.choice, data_key); !restored.ok()) {
+  if (auto why = job.warning_of_loss(); !why.empty())
+    warn(why);
+  if (auto restored = restore_into(words.to, job, words.choice, data_key); !restored.ok()) {
     std::error_code ignored;
     for (auto& x : contents_of(words.to))
       std::filesystem::remove_all(x, ignored);
-    return fail(failed, restored.text);
+    return fail(failed,
+                restored.text
+                  + (job.has_fenced() ? "; the old deployment is fenced, so restore again" : ""));
   }
+  warn_of(job.note().review);
   advise_on(words.choice);
   if (words.choice == restore_as::takeover)
     warn("the old deployment is fenced in " + target_in(words) + ", so start the new one now");
-  return show_backup(how, summary_of(backup.manifest, target_in(words)),
+  return show_backup(how, summary_of(job.source().manifest, target_in(words)),
                      "is restored into " + words.to);
 }
 
@@ -276,6 +336,35 @@ int cancel_backups(const options& how) {
     return print(nlohmann::json{{"cancelled", cancelled}});
   return print(
     std::string{cancelled ? "the job is cancelled\n" : "no backup is being made or verified\n"});
+}
+
+int review_restore(const options& how, const backup_words& words) {
+  using verb = admin::cluster_backup::verb;
+  patient_connection node{how};
+  auto look = [&node] {
+    auto known = node.ask(admin::ask_backups{});
+    auto found = find_fact(known, "review");
+    return found != nullptr ? found->facts : facts{};
+  };
+  auto review = look();
+  auto is_pending = !review.empty();
+  if (is_pending && (words.revoke || words.accept)) {
+    auto decision = words.revoke ? verb::revoke_access : verb::keep_access;
+    if (auto said = node.try_asking(admin::cluster_backup{decision}); said.status != done)
+      return fail(said.status, said.text);
+    for (facts state; !(state = look()).empty();
+         std::this_thread::sleep_for(limits::takeover_noticed_within))
+      if (auto why = text_in(state, "failure"); !why.empty())
+        return fail(failed, why + "; run this command again");
+    std::erase_if(review, [](const fact& x) { return x.name == "failure"; });
+    review.emplace_back("revoked", words.revoke);
+    is_pending = false;
+  }
+  if (is_pending)
+    warn("give --revoke to end the revocable access again, or --accept to keep it; repeat erasures"
+         " yourself");
+  review.emplace_back("pending", is_pending);
+  return show_facts(how, review);
 }
 
 int take_over(const options& how, const backup_words& words) {

@@ -17,6 +17,7 @@ int list_cluster_backups(const options& how, const backup_words& words);
 int verify_cluster_backup(const options& how, const backup_words& words);
 int restore_cluster_backup(const options& how, const backup_words& words);
 int cancel_backups(const options& how);
+int review_restore(const options& how, const backup_words& words);
 int take_over(const options& how, const backup_words& words);
 
 /// Tells an operator who has not said what a restore is how to choose.

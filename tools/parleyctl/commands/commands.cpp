@@ -7,12 +7,15 @@
 #include "tools/client/secret_file.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/ask.hpp"
+#include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/names.hpp"
+#include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 #include "tools/parleyctl/top/top.hpp"
 
 #include <CLI/CLI.hpp>
 #include <charconv>
+#include <thread>
 
 namespace parley::ctl {
 
@@ -57,6 +60,22 @@ std::string check_device(const std::string& text) {
 CLI::Option* add_number(CLI::App& to, const char* name, uint64_t& out, uint64_t least,
                         uint64_t most, const char* help) {
   return to.add_option(name, out, help)->required()->check(CLI::Range(least, most));
+}
+
+int compact_and_wait(const options& how) {
+  if (how.at)
+    return fail(bad_usage, "--wait cannot be used with --at: name the node with --node");
+  patient_connection node{how};
+  node.ask(admin::compact{});
+  for (auto is_running = true; is_running; std::this_thread::sleep_for(limits::erasure_poll)) {
+    auto figures = node.ask(admin::ask_figures{});
+    auto running = find_fact(figures, "parley_store_compactions");
+    if (running == nullptr)
+      return fail(failed, "the node is too old for --wait; its log shows the end as files-merged");
+    is_running = std::get<double>(running->value) != 0;
+  }
+  return how.json ? print(nlohmann::json{{"merging", false}})
+                  : print(std::string{"the compaction has ended\n"});
 }
 
 std::string addressee_in(const options& how) {
@@ -302,8 +321,14 @@ void commands::add_orders(CLI::App& app) {
       [this] { out_.question = admin::change_log{said_.other}; })
     ->add_option("LEVEL", said_.other,
                  "debug, info, warn, error or off; omit it to show the current level");
-  add(app, "compact", "Compacts the database, which removes deleted data from disk",
-      [this] { out_.question = admin::compact{}; });
+  auto waits = std::make_shared<bool>(false);
+  add(app, "compact", "Starts a compaction of the database, which removes deleted data from disk",
+      [this, waits] {
+        out_.question = admin::compact{};
+        if (*waits)
+          out_.job = compact_and_wait;
+      })
+    ->add_flag("--wait", *waits, "Returns when the compaction has ended");
   auto dozes = group(app, "doze", "Unloads an inbox or a room from memory");
   add_to_user(*dozes, "user", "The inbox of a user with no connected devices",
               [] { return passivate{}; });

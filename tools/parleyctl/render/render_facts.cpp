@@ -61,10 +61,13 @@ struct value_words {
     std::tm parts{};
     localtime_r(&seconds, &parts);
     char text[32];
-    std::strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S", &parts);
+    std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &parts);
     char fraction[8];
     std::snprintf(fraction, sizeof fraction, ".%03d", static_cast<int>(x.at / 1000 % 1000));
-    return text + std::string{fraction};
+    char zone[8] = "Z";
+    if (parts.tm_gmtoff != 0)
+      std::strftime(zone, sizeof zone, "%z", &parts);
+    return text + std::string{fraction} + zone;
   }
 
   std::string operator()(fact::list x) const {

@@ -44,11 +44,12 @@ void gathering::take_target() const {
   progress_line line{"target"};
   uint64_t so_far = 0;
   auto all = plan.backup->manifest.total(&shard_backup::bytes);
-  must_read_target(
-    load_shards(*plan.backup, shard_set{}.set(), rows.disk(), take, [&](uint64_t bytes) {
-      line.show(std::min(so_far += bytes, all), all);
-      return status{};
-    }));
+  auto show = [&](uint64_t bytes) {
+    line.show(std::min(so_far += bytes, all), all);
+    return status{};
+  };
+  frame unused;
+  must_read_target(load_shards(*plan.backup, {shard_set{}.set(), rows.disk(), take, show}, unused));
 }
 
 std::string gathering::why_target_wins(shard_id shard, const replica_state& replica) const {

@@ -1,14 +1,17 @@
 #include "tools/parleyctl/rescue/rescue_job.hpp"
 
+#include "persistence/backup/cluster/access_review.hpp"
 #include "persistence/backup/restored_state.hpp"
 #include "persistence/data_directory.hpp"
 #include "persistence/data_key.hpp"
+#include "persistence/objects/fence.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
 #include "persistence/store_check.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/rescue/gathering.hpp"
 #include "tools/parleyctl/rescue/mending.hpp"
+#include "tools/parleyctl/rescue/rescued_backup.hpp"
 
 #include <sys/stat.h>
 
@@ -55,7 +58,7 @@ std::unique_ptr<file_bucket> open_bucket(const rescue_words& words, const rescue
   std::unique_ptr<checked_objects> objects;
   must(checked_objects::open(place_of(words.files, words.files_key, words.s3), {}, objects));
   auto result = std::make_unique<file_bucket>(std::move(objects));
-  must(result->owner().begin_restore({plan.origin.deployment}, restore_as::undecided, 1));
+  must(result->owner().begin_restore({plan.origin.deployment}, 1));
   return result;
 }
 
@@ -90,6 +93,40 @@ std::chrono::microseconds patience_of(const options& how) {
   return std::chrono::ceil<std::chrono::microseconds>(std::chrono::duration<double>{how.timeout});
 }
 
+/// Returns the note by which the new cluster records its timeline in the target.
+restore_note back_up_result(const rescue_plan& plan, const incarnation& next,
+                            const cluster_settings& settings, const row_view& rows,
+                            file_store& files, file_bucket* bucket) {
+  auto& target = *plan.backup->target;
+  restore_note note{plan.origin.time, target.objects().target(), plan.backup->last_timeline};
+  note.review =
+    review_access(target, settings.operations.unreviewed, [](uint64_t) { return status{}; });
+  auto manifest = plan.origin;
+  manifest.incarnation = next;
+  manifest.extra = true;
+  auto done = upload_rescued(rows, files, bucket, target, manifest);
+  if (done.ok())
+    done = target.write(manifest);
+  if (done.ok())
+    note.path = {next.id, manifest.time};
+  else
+    warn("the rescued data is not backed up, so the new cluster's changes are safe only after its"
+         " first backup: "
+         + done.text);
+  return note;
+}
+
+/// A later timeline without a state of its own does not hide that of the disks.
+void choose_backup(backup_target& in, restore_wish wish, uint64_t of_disks, stored_backup& out,
+                   std::vector<std::string>& skipped) {
+  must_read_target(choose_restore(in, wish, out, skipped));
+  if (out.live == of_disks || out.live == out.manifest.incarnation.id)
+    return;
+  wish.live = of_disks;
+  skipped.clear();
+  must_read_target(choose_restore(in, wish, out, skipped));
+}
+
 findings carry_out(const options& how, const rescue_words& words, rescue_plan plan,
                    file_bucket* bucket) {
   rocks_options options;
@@ -122,9 +159,12 @@ findings carry_out(const options& how, const rescue_words& words, rescue_plan pl
   confirm(found.text(), words.yes || !found.has_losses());
   plan.check_old_nodes(patience_of(how)); // They may have come back meanwhile.
   if (plan.backup != nullptr)
-    must(put_fence(plan.backup->target.objects(), next, next.self.parent));
+    must(put_fence(plan.backup->target->objects(), next, next.self.parent));
   if (bucket != nullptr)
-    must(bucket->owner().begin_restore(next, restore_as::takeover, 1));
+    must(bucket->owner().fence_parent(next));
+  if (plan.backup != nullptr)
+    rows.set(keys::restore_note(),
+             encode(back_up_result(plan, next.self, settings, *disk, *files, bucket)));
   rows.apply(end_of_restore());
   rows.flush();
   return found;
@@ -168,8 +208,8 @@ int run(const options& how, const rescue_words& words) {
   std::vector<std::string> skipped;
   if (!words.target.empty()) {
     must(backup_target::open(place_of(words.target, words.backup_key, words.s3), {}, target));
-    must_read_target(choose_restore({.before = words.before, .ragged = true},
-                                    backup.emplace(stored_backup{*target, {}}), skipped));
+    choose_backup(*target, {.before = words.before, .ragged = true},
+                  survivors.front().origin.incarnation.id, backup.emplace(), skipped);
   }
   rescue_plan plan{survivors, backup ? &*backup : nullptr};
   plan.warnings.insert(plan.warnings.end(), skipped.begin(), skipped.end());

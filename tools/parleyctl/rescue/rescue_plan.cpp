@@ -76,7 +76,7 @@ void rescue_plan::check_sources() {
   if (backup == nullptr)
     return;
   auto& made = backup->manifest;
-  auto name = backup->target.objects().target();
+  auto name = backup->target->objects().target();
   if (made.deployment != origin.deployment)
     throw command_failed{failed, name + " has the backups of another cluster"};
   if (made.incarnation.id != own.id && made.incarnation.id != own.parent)
@@ -144,7 +144,7 @@ std::string rescue_plan::text() const {
   };
   std::map<std::string, share> shares;
   for (auto& x : shards) {
-    auto& of = shares[x.from_target ? backup->target.objects().target() : source_of(x)];
+    auto& of = shares[x.from_target ? backup->target->objects().target() : source_of(x)];
     of = {of.shards + 1, x.from_target ? 0 : std::max(of.newest, x.newest)};
   }
   auto result = "The rescue replaces " + name_of_incarnation(origin.incarnation.id)

@@ -86,6 +86,7 @@ test("each alert fires in the page for its own trouble, and for no other", () =>
     ParleyBackupFailed: firing({ parley_backup_failed: 1 }),
     ParleyBackupLags: firing({ parley_backup_lag_seconds: 61 }),
     ParleyRestoreUndecided: firing({ parley_restore_undecided: 1 }),
+    ParleyRestoreUnreviewed: firing({ parley_restore_unreviewed: 1 }),
     ParleySettingsDiffer: firing({ parley_settings_differ: 1 }),
     ParleyUploadsRefused: firing({ parley_uploads_refused: 1 }),
     ParleyUnfitToLead: firing({ parley_unfit_to_lead: 1 }),

@@ -35,11 +35,12 @@ void dispatcher_requests::read_letters(uint64_t ticket, const dead_letters& x) {
       auto letter = at.webhook == x.id ? decode_stored_event(row.value.bytes()) : std::nullopt;
       if (!letter)
         continue;
-      letters->push_back({"id",
-                          event_id(at.source, at.number, letter->time, state_.settings->restored),
-                          {{"refused", fact::moment{letter->refused}},
-                           {"type", name_of(letter->type)},
-                           {"status", letter->status}}});
+      letters->push_back(
+        {"id",
+         event_id(at.source, at.number, letter->time, state_.settings->restored, letter->timer),
+         {{"refused", fact::moment{letter->refused}},
+          {"type", name_of(letter->type)},
+          {"status", letter->status}}});
       if (x.again)
         send_again(at);
     }

@@ -26,6 +26,19 @@ void settings_commands::announce(const settings_ptr& kept) {
   state_.out->webhooks.emplace_back(webhooks_copied{shard_of(state_.id), version_of(kept)});
 }
 
+void settings_commands::execute(uint64_t ticket, const change_operations& x) {
+  auto has_taken_over = [this] {
+    return settings_.current() && settings_.current()->operations.takeover.done != 0;
+  };
+  auto had_taken_over = has_taken_over();
+  effect change;
+  auto result = settings_.decide(x, state_.now.wall, change);
+  if (!had_taken_over && has_taken_over())
+    io_.tell_webhooks(event_type::deployment_restored,
+                      {{"moment", fact::moment{settings_.current()->operations.restored_from}}});
+  commit(ticket, std::move(change), std::move(result));
+}
+
 /// The dispatchers of the nodes have the other shards copy the row.
 void settings_commands::change_rights(const waiting_request& x,
                                       const std::function<ec(rights_settings&)>& apply) {

@@ -27,6 +27,8 @@ public:
     commit(ticket, std::move(change), std::move(result));
   }
 
+  void execute(uint64_t ticket, const change_operations& x);
+
   /// A backend changes a room type or a profile of rights.
   template <class Change>
     requires requires(Change x, rights_settings y) { core::apply(x, y); }

@@ -1,6 +1,7 @@
 #include "actors/core/room/additions/reminders.hpp"
 
 #include "actors/core/room/timeline/room_tasks.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits/additions.hpp"
 
 namespace parley::core {
@@ -13,6 +14,12 @@ enum reminder_row : uint8_t { mailbox_row, hidden_row, follower_row, reminder_ro
 template <class T>
 T row_or_empty(const std::vector<row>& found) {
   return found.empty() ? T{} : record::decode<T>(found.front().value.bytes()).value_or(T{});
+}
+
+/// The time tells apart a reminder that was set anew, and a seq that a restore gave out again.
+uint64_t reminder_id(user_id user, seq_t seq, time_us due) {
+  auto parts = key{}.id(user).number(seq).number(static_cast<uint64_t>(due));
+  return digest_of("reminder", parts.bytes()) | 1;
 }
 
 } // namespace
@@ -95,7 +102,7 @@ void reminders::fire(const waiting_request& x, seq_t seq) {
   for (size_t i = 0; found_ && i < found_->users.size(); ++i)
     if (is_unread(seq, *of, i))
       log_.tell_webhooks(event_type::timer_unread, room_.members.find(found_->users[i])->name,
-                         {fact{"seq", seq}});
+                         {fact{"seq", seq}}, reminder_id(found_->users[i], seq, of->now.remind_at));
   of->now.reminded = true;
   known_.write(seq);
 }

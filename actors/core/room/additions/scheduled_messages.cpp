@@ -277,7 +277,8 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
     row->refusal = name_of(why.code);
     row->reason = why.text;
     log_.tell_webhooks(event_type::timer_refused, due.sender,
-                       {fact{"scheduled", in_hex(device_id{id})}, fact{"refusal", row->refusal}});
+                       {fact{"scheduled", in_hex(device_id{id})}, fact{"refusal", row->refusal}},
+                       id);
   }
   end_repeats(log_, x, id);
   put(user, id, *row);

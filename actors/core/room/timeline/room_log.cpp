@@ -95,12 +95,14 @@ void room_log::reorder() {
   put_conversation();
 }
 
-void room_log::tell_webhooks(event_type type, facts what, user_id about) {
+void room_log::tell_webhooks(event_type type, facts what, user_id about, uint64_t timer) {
   if (!room_.settings)
     return;
   auto time = static_cast<time_us>(next_version(0));
   auto source = source_of_reports(room_.id);
-  auto bytes = encode(stored_event{type, time, std::move(what)});
+  if (room_.rules.format < record::format_with_timelines)
+    timer = 0;
+  auto bytes = encode(stored_event{type, time, std::move(what), 0, 0, timer});
   auto tags = room_.conversation ? room_.conversation->tags : std::vector<std::string>{};
   for (auto& hook : room_.settings->webhooks)
     if (hook.wants(type) && hook.covers(room_.id) && hook.covers_tenant(room_.tenant)
@@ -111,11 +113,11 @@ void room_log::tell_webhooks(event_type type, facts what, user_id about) {
     }
 }
 
-void room_log::tell_webhooks(event_type type, std::string_view user, facts what) {
+void room_log::tell_webhooks(event_type type, std::string_view user, facts what, uint64_t timer) {
   what.insert(what.begin(), {fact{"user", user}, fact{"conversation", in_hex(room_.id)}});
   if (!room_.tenant.empty())
     what.emplace_back("tenant", room_.tenant);
-  tell_webhooks(type, std::move(what), user_of(user));
+  tell_webhooks(type, std::move(what), user_of(user), timer);
 }
 
 frame room_log::take_answer() {

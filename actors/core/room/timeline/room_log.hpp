@@ -86,11 +86,12 @@ public:
   /// Lets queries find the room under the time of its last record.
   void reorder();
 
-  /// Writes an event as a row for each webhook that wants it. It may be `about` a user.
-  void tell_webhooks(event_type type, facts what, user_id about = {});
+  /// Writes an event as a row for each webhook that wants it. It may be `about` a user, and
+  /// caused by a `timer`, as in a stored_event.
+  void tell_webhooks(event_type type, facts what, user_id about = {}, uint64_t timer = 0);
 
   /// The same, with the conversation, its tenant and the user's name.
-  void tell_webhooks(event_type type, std::string_view user, facts what);
+  void tell_webhooks(event_type type, std::string_view user, facts what, uint64_t timer = 0);
 
   /// Takes back the answer that was given last, to a request that the room has made itself.
   frame take_answer();

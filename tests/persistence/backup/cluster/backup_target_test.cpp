@@ -1,6 +1,7 @@
 #include "persistence/backup/cluster/backup_target.hpp"
 
 #include "persistence/backup/cluster/pruning.hpp"
+#include "persistence/backup/cluster/restore_point.hpp"
 #include "persistence/backup/cluster/shard_upload.hpp"
 #include "persistence/memory_store.hpp"
 #include "schema/limits/backups.hpp"
@@ -22,6 +23,8 @@ struct shard_with_backups {
   memory_store rows;
   std::unique_ptr<backup_target> target;
   std::mt19937_64 dice{1};
+  const std::string older = std::string(32, 'o');
+  const std::string newer = std::string(32, 'n');
   standing by;
   std::vector<std::string> skipped;
 
@@ -70,6 +73,11 @@ struct shard_with_backups {
     return result;
   }
 
+  void use(const key_list& keys) {
+    BOOST_REQUIRE(
+      backup_target::open({dir.path().string(), {}, shared_keys{keys}}, {}, target).ok());
+  }
+
   void become_restore_of(time_us time) {
     by.self = {.id = incarnation::drawn_bit, .restored_from = time};
   }
@@ -94,8 +102,8 @@ BOOST_FIXTURE_TEST_CASE(a_dropped_backup_keeps_its_objects_for_a_day, shard_with
   add(2);
   auto kept = back_up(2 * day);
   BOOST_TEST(prune(2 * day).ok());
-  backup_manifest found;
-  BOOST_TEST((target->read_newest(2 * day, found, skipped).code == ec::unknown_file));
+  stored_backup found;
+  BOOST_TEST((choose_restore(*target, {2 * day}, found, skipped).code == ec::unknown_file));
   BOOST_TEST(prune(3 * day - 1).ok());
   BOOST_TEST(!pieces_of(old).empty());
   BOOST_TEST(!prune(3 * day + 1, false).ok());
@@ -118,10 +126,11 @@ BOOST_FIXTURE_TEST_CASE(the_backup_that_was_made_last_is_the_newest_whatever_the
                         shard_with_backups) {
   back_up(30 * day);
   back_up(2 * day);
-  backup_manifest found;
-  BOOST_TEST(target->read_newest(0, found, skipped).ok());
-  BOOST_TEST(found.time == 2 * day);
-  BOOST_TEST(target->read_newest(3 * day, found, skipped).ok());
+  for (time_us before : {time_us{0}, 3 * day}) {
+    stored_backup found;
+    BOOST_TEST(choose_restore(*target, {before}, found, skipped).ok());
+    BOOST_TEST(found.manifest.time == 2 * day);
+  }
   BOOST_TEST(prune(2 * day).ok());
   BOOST_TEST(times() == std::vector{2 * day});
 }
@@ -184,6 +193,7 @@ BOOST_FIXTURE_TEST_CASE(the_first_backup_of_a_successor_fences_the_original, sha
   become_restore_of(day);
   by.took_over = 3 * day;
   BOOST_TEST(target->admit(by, skipped).ok());
+  BOOST_TEST(hold_timeline(*target, {by}, {}).ok());
   BOOST_TEST((target->admit({}, skipped).code == ec::revoked));
 }
 
@@ -199,13 +209,43 @@ BOOST_FIXTURE_TEST_CASE(a_successor_spares_the_originals_backups_for_a_day, shar
   BOOST_TEST(times() == std::vector{3 * day + 1});
 }
 
-BOOST_FIXTURE_TEST_CASE(a_kept_backup_stays_whole_while_its_key_is_away, shard_with_backups) {
-  auto use = [this](const key_list& keys) {
-    BOOST_REQUIRE(
-      backup_target::open({dir.path().string(), {}, shared_keys{keys}}, {}, target).ok());
+BOOST_FIXTURE_TEST_CASE(an_outdated_key_restores_an_older_backup_only_on_request,
+                        shard_with_backups) {
+  use({older});
+  back_up(day);
+  use({newer, older});
+  back_up(2 * day);
+  use({older});
+  stored_backup found;
+  for (time_us before : {time_us{0}, 3 * day})
+    BOOST_TEST((choose_restore(*target, {before}, found, skipped).code == ec::forbidden));
+  BOOST_TEST(choose_restore(*target, {2 * day}, found, skipped).ok());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_backup_with_another_key_is_spared_and_dropped_like_any_other,
+                        shard_with_backups) {
+  add(1);
+  use({newer});
+  auto unreadable = back_up(2 * day);
+  use({older});
+  become_restore_of(day);
+  by.took_over = 3 * day;
+  back_up(3 * day + 1);
+  auto is_whole_after_pruning = [&](time_us now) {
+    use({older});
+    BOOST_TEST(prune(now).ok());
+    use({newer});
+    return !pieces_of(unreadable).empty();
   };
-  const std::string older(32, 'o');
-  const std::string newer(32, 'n');
+  BOOST_TEST(is_whole_after_pruning(4 * day - 1));
+  BOOST_TEST(times() == std::vector{2 * day});
+  BOOST_TEST(is_whole_after_pruning(4 * day));
+  BOOST_TEST(times().empty());
+  BOOST_TEST(is_whole_after_pruning(5 * day - 1));
+  BOOST_TEST(!is_whole_after_pruning(5 * day + 1));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_kept_backup_stays_whole_while_its_key_is_away, shard_with_backups) {
   add(1);
   use({older});
   auto first = back_up(day);

@@ -83,12 +83,14 @@ struct counting_node {
 
   /// Returns the restored count, or the end of the refusal, which is the nearest moment.
   std::string count_at(time_us seconds) const {
-    stored_backup from{*target, {}};
+    stored_backup from;
+    frame settings;
     std::vector<std::string> skipped;
     memory_store restored;
-    auto done = choose_restore({.at = seconds * second}, from, skipped);
+    auto done = choose_restore(*target, {.at = seconds * second}, from, skipped);
     if (done.ok())
-      done = load_shards(from, shard_set{}.set(5), restored, {}, [](uint64_t) { return status{}; });
+      done = load_shards(
+        from, {shard_set{}.set(5), restored, {}, [](uint64_t) { return status{}; }}, settings);
     return done.ok() ? std::to_string(last_number(restored, keys::with_prefix(counter)))
                      : done.text.substr(done.text.rfind('T') + 1);
   }
@@ -144,8 +146,8 @@ BOOST_FIXTURE_TEST_CASE(the_way_around_damage_is_the_shipment_before_or_the_next
 }
 
 BOOST_AUTO_TEST_CASE(of_two_shipments_that_continue_the_same_one_the_later_counts) {
-  auto chain = shipments::chain_after(
-    {.after = 1}, {{0, 1, 0}, {0, 2, 1}, {0, 3, 1}, {0, 4, 3}, {0, 5, 0}, {0, 6, 5}});
+  auto chain =
+    shipments::chain_after(1, {{0, 1, 0}, {0, 2, 1}, {0, 3, 1}, {0, 4, 3}, {0, 5, 0}, {0, 6, 5}});
   BOOST_REQUIRE(chain.size() == 2u);
   BOOST_TEST(chain.front().beat == 3u);
   BOOST_TEST(chain.back().beat == 4u);

@@ -133,6 +133,13 @@ export const rules: Record<string, Rule> = {
       + "If it runs beside the original, restore into an empty directory with `--restore-as copy`.",
     page: "backups.md#a-restore-that-says-neither",
   },
+  ParleyRestoreUnreviewed: {
+    when: above("restore_unreviewed", 0), severity: "page",
+    summary: "{{ $labels.instance }} was restored to an earlier moment, so revoked keys may work again",
+    text: "the restore has undone later revocations and erasures",
+    advice: "`parleyctl backup review` lists them. Give `--revoke` to end that access again, or `--accept` to keep it.",
+    page: "recovery.md#review-access",
+  },
   ParleySettingsDiffer: {
     // Options differ for as long as a rolling restart takes.
     when: above("settings_differ", 0), for: "1h", severity: "ticket",

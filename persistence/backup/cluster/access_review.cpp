@@ -1,0 +1,267 @@
+#include "persistence/backup/cluster/access_review.hpp"
+
+#include "persistence/backup/cluster/change_replay.hpp"
+#include "schema/cluster_settings.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
+#include "schema/record.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace parley {
+
+namespace {
+
+using finding_kind = review_finding::kind;
+using row_map = std::map<key, frame>;
+
+// The kinds of rows that a review compares; see schema/keys.hpp.
+constexpr char banned_file_row = 'B';
+constexpr char settings_row = 'H';
+constexpr char tenant_row = 'M';
+constexpr char account_row = 'a';
+constexpr char outbox_row = 'o';
+constexpr std::array reviewed_rows{banned_file_row, settings_row, tenant_row, account_row};
+constexpr std::string_view reviewed_kinds{reviewed_rows.data(), reviewed_rows.size()};
+
+bool has_own_state(const stored_backup& x) {
+  return x.manifest.incarnation.id == x.live;
+}
+
+/// The reviewed rows of one state. It holds the changes, and reads one shard at a time.
+class reviewed_state {
+public:
+  status open(backup_target& in, time_us moment, const restore_progress& progress) {
+    std::vector<std::string> unused;
+    files_in_changes files;
+    auto done = choose_restore(in, {.before = moment + 1}, source, unused);
+    auto take = [this](const std::vector<effect>& batch) {
+      for (auto& change : batch)
+        std::ranges::for_each(change.rows, [this](const row& x) { note(x); });
+      return status{};
+    };
+    auto go_on = [&progress](uint64_t) { return progress(0); };
+    return done.ok() ? replay_changes(source, 0, take, files, go_on) : done;
+  }
+
+  status read(shard_id shard, row_map& out) const {
+    auto done = read_backup_rows(source, shard, reviewed_kinds, out);
+    auto range = keys::everything(shard);
+    for (auto at = changed_.lower_bound(range.from); at != changed_.lower_bound(range.to); ++at)
+      if (at->second.empty())
+        out.erase(at->first);
+      else
+        out[at->first] = at->second;
+    return done;
+  }
+
+  stored_backup source;
+  std::map<key, review_finding> erasures; ///< By the outbox row of their order.
+
+private:
+  void note(const row& x) {
+    auto kind = x.key.bytes()[1];
+    if (reviewed_kinds.find(kind) != reviewed_kinds.npos)
+      changed_[x.key] = x.value.empty() ? frame{} : frame{x.value.bytes()};
+    auto order = kind == outbox_row && !x.value.empty()
+                   ? record::decode<record::outbox>(x.value.bytes())
+                   : std::nullopt;
+    if (!order || !order->wipe.file.empty() || order->wipe.forget)
+      return; // Files and accounts have rows of their own.
+    std::string what;
+    for (auto seq : order->wipe.seqs)
+      what += (what.empty() ? in_hex(order->conversation) + " " : ",") + std::to_string(seq);
+    for (auto user : order->wipe.users)
+      what += (what.empty() ? "of user " : ",") + in_hex(user);
+    if (!what.empty())
+      erasures[x.key] = {finding_kind::erased_messages, {}, what};
+  }
+
+  row_map changed_;
+};
+
+class access_comparison {
+public:
+  explicit access_comparison(std::set<review_finding>& out) : out_(out) {
+    // nop
+  }
+
+  void compare(shard_id shard, const row_map& then, const row_map& later) {
+    for (auto& [at, value] : then) {
+      auto other = later.find(at);
+      auto later_bytes = other != later.end() ? other->second.bytes() : std::string_view{};
+      if (later_bytes == value.bytes())
+        continue;
+      if (at.bytes()[1] == account_row)
+        compare_accounts(value.bytes(), later_bytes);
+      else if (at.bytes()[1] == tenant_row)
+        compare_tenants(value.bytes(), later_bytes);
+      else if (at == keys::settings({0}) && !later_bytes.empty())
+        compare_operators(decode_settings(value.bytes()), decode_settings(later_bytes));
+    }
+    for (auto& [at, value] : later) // Each shard has all bans.
+      if (shard.value == 0 && at.bytes()[1] == banned_file_row && !then.contains(at))
+        out_.insert({finding_kind::erased_file, {}, to_hex(at.bytes().substr(2))});
+  }
+
+private:
+  void compare_operators(const settings_ptr& then, const settings_ptr& later) {
+    if (!then || !later)
+      return;
+    for (auto& x : then->operations.operators)
+      if (std::ranges::count(later->operations.operators, x.hash, &operator_key::hash) == 0)
+        out_.insert({finding_kind::operator_key, {}, x.name, x.hash});
+  }
+
+  void compare_tenants(std::string_view then, std::string_view later) {
+    auto before = record::decode<record::tenant>(then);
+    auto after = later.empty() ? std::nullopt : record::decode<record::tenant>(later);
+    auto is_deleted = [](const record::tenant& x) {
+      return x.state == wire::tenant_state::deleting;
+    };
+    if (before && !is_deleted(*before) && (!after || is_deleted(*after)))
+      out_.insert({finding_kind::deleted_tenant, {}, before->name});
+  }
+
+  /// Only the deletion of a tenant removes an account's row. Undoing that, or a closing, may be the
+  /// purpose of the restore, so their credentials are not listed for revocation.
+  void compare_accounts(std::string_view then, std::string_view later) {
+    auto before = record::decode<record::account>(then);
+    auto after = later.empty() ? std::nullopt : record::decode<record::account>(later);
+    if (!before || !after || before->closed != 0)
+      return;
+    auto& user = before->name;
+    if (after->closed != 0) {
+      out_.insert({finding_kind::closed_account, user});
+      return;
+    }
+    for (auto& x : before->keys)
+      if (std::ranges::count(after->keys, x.token_hash, &record::api_key::token_hash) == 0)
+        out_.insert({finding_kind::api_key, user, x.name, x.token_hash});
+    if (!before->password_hash.empty() && before->password_hash != after->password_hash)
+      out_.insert({finding_kind::password, user, {}, before->password_hash, after->password_hash});
+    if (after->locked_until > before->locked_until
+        || (after->locked_by_app && !before->locked_by_app))
+      out_.insert({finding_kind::lock,
+                   user,
+                   {},
+                   {},
+                   {},
+                   after->locked_by_app ? INT64_MAX : after->locked_until});
+    compare_devices(*before, *after);
+  }
+
+  void compare_devices(const record::account& before, const record::account& after) {
+    for (auto& x : before.devices) {
+      if (std::ranges::count(after.devices, x.token_hash, &record::device::token_hash) != 0
+          || std::ranges::count(after.earlier_tokens, x.token_hash) != 0 || x.token_hash.empty())
+        continue;
+      if (before.name == service_name)
+        out_.insert({finding_kind::service_token, before.name});
+      else
+        out_.insert({finding_kind::device, before.name, in_hex(x.id), x.token_hash});
+    }
+  }
+
+  std::set<review_finding>& out_;
+};
+
+status review_rollback(backup_target& in, const rollback& x, const restore_progress& progress,
+                       std::set<review_finding>& found, std::vector<std::string>& gaps) {
+  if (x.until == 0)
+    return {ec::forbidden, "its later state cannot be read"};
+  reviewed_state then;
+  reviewed_state later;
+  auto done = then.open(in, x.moment, progress);
+  if (done.ok())
+    done = later.open(in, x.until, progress);
+  for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
+    row_map before;
+    row_map after;
+    if (done = then.read({i}, before); done.ok())
+      done = later.read({i}, after);
+    if (done.ok())
+      access_comparison{found}.compare({i}, before, after);
+  }
+  if (!done.ok())
+    return done;
+  for (auto& [order, finding] : later.erasures)
+    if (!then.erasures.contains(order))
+      found.insert(finding);
+  if (auto backup = later.source.path.backup_time; backup > x.moment)
+    gaps.push_back("the target does not show which messages were erased between " + in_utc(x.moment)
+                   + " and " + in_utc(backup));
+  gaps.push_back("the target does not show what was revoked or erased after "
+                 + in_utc(later.source.manifest.time));
+  return {};
+}
+
+/// The later state may itself come from a rollback that nobody has reviewed.
+void add_pending_rollbacks(backup_target& in, time_us until, std::vector<rollback>& out) {
+  reviewed_state later;
+  row_map rows;
+  if (!later.open(in, until, [](uint64_t) { return status{}; }).ok() || !later.read({0}, rows).ok())
+    return;
+  auto at = rows.find(keys::settings({0}));
+  if (auto settings = at != rows.end() ? decode_settings(at->second.bytes()) : nullptr)
+    for (auto& x : settings->operations.unreviewed)
+      if (std::ranges::count(out, x) == 0)
+        out.push_back(x);
+}
+
+} // namespace
+
+/// A timeline without a state of its own hides the one that it has abandoned.
+void add_rollbacks(const stored_backup& chosen, bool names_time, bool is_late,
+                   std::vector<rollback>& out) {
+  if (!names_time && has_own_state(chosen))
+    return;
+  auto moment = chosen.manifest.time;
+  stored_backup later;
+  for (restore_wish wish;; wish.before = later.live_since) {
+    std::vector<std::string> unused;
+    if (!choose_restore(*chosen.target, wish, later, unused).ok())
+      return out.push_back({moment, 0});
+    auto is_own = is_late && later.manifest.incarnation.restored_from == moment;
+    if ((has_own_state(later) && !is_own) || later.live_since == 0
+        || (wish.before != 0 && later.live_since >= wish.before))
+      break;
+  }
+  if (later.manifest.time <= moment)
+    return;
+  out.push_back({moment, later.manifest.time});
+  if (later.live_since != 0)
+    add_pending_rollbacks(*chosen.target, later.manifest.time, out);
+}
+
+access_review review_access(backup_target& in, const std::vector<rollback>& rollbacks,
+                            const restore_progress& progress) {
+  std::set<review_finding> found;
+  access_review result;
+  for (auto& x : rollbacks)
+    if (auto done = review_rollback(in, x, progress, found, result.gaps); !done.ok())
+      result.gaps.push_back("the target does not show what was revoked or erased after "
+                            + in_utc(x.moment) + ": " + done.text);
+  result.findings.assign(found.begin(), found.end());
+  return result;
+}
+
+bool can_revoke(const review_finding& x) {
+  return x.what <= finding_kind::lock;
+}
+
+std::string_view word_of(review_finding::kind x) {
+  constexpr std::array<std::string_view, 10> words{
+    "api-key",       "operator",       "password",    "device",          "lock",
+    "service-token", "closed-account", "erased-file", "erased-messages", "deleted-tenant"};
+  auto at = static_cast<size_t>(x);
+  return at < words.size() ? words[at] : "unknown";
+}
+
+std::string in_words(const review_finding& x) {
+  return std::string{word_of(x.what)} + " " + x.user + (x.user.empty() || x.name.empty() ? "" : "/")
+         + x.name;
+}
+
+} // namespace parley

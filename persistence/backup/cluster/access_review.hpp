@@ -1,0 +1,28 @@
+#pragma once
+
+#include "persistence/backup/cluster/cluster_restore.hpp"
+
+// A restore to an earlier moment also undoes the revocations and erasures since. The target still
+// has the later state, so the two can be compared.
+
+namespace parley {
+
+/// Adds the rollbacks by which a restore of `chosen` abandons later states of its target. With
+/// `is_late`, a timeline that began at the same moment is the restore's own.
+void add_rollbacks(const stored_backup& chosen, bool names_time, bool is_late,
+                   std::vector<rollback>& out);
+
+/// Lists what the rollbacks have undone. What cannot be read becomes a gap, and stops no restore.
+access_review review_access(backup_target& in, const std::vector<rollback>& rollbacks,
+                            const restore_progress& progress);
+
+/// Returns true if the finding is an access that a command can revoke again.
+bool can_revoke(const review_finding& x);
+
+/// Returns the word for the kind of a finding, such as "api-key".
+std::string_view word_of(review_finding::kind x);
+
+/// Returns a finding as in "api-key shop/leaked".
+std::string in_words(const review_finding& x);
+
+} // namespace parley

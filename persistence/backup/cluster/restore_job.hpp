@@ -1,0 +1,83 @@
+#pragma once
+
+#include "persistence/backup/cluster/cluster_restore.hpp"
+#include "persistence/backup/cluster/founders_meeting.hpp"
+#include "schema/cluster_settings.hpp"
+
+namespace parley {
+
+struct restore_order {
+  restore_wish wish{};
+  restore_as choice = restore_as::undecided;
+
+  /// The other founders already run, and `wish` names their restore point.
+  bool is_late = false;
+};
+
+/// Restores a target into a store that no node has started with. A takeover fences last:
+///
+///   choose -> load -> the caller checks that it can start -> fence and catch up -> finish
+///
+/// No node starts in the store until the caller has written end_of_restore(), and a second job
+/// begins anew. The store gets a new incarnation, whose id is drawn at the first start, and the
+/// settings of restored_state.hpp. The job has no thread and no clock of its own.
+class restore_job {
+public:
+  restore_job(backup_target& from, restore_order order, timekeeper clock = {});
+
+  /// `skipped` is that of choose_restore().
+  status choose(std::vector<std::string>& skipped);
+
+  /// Returns a warning if the takeover would lose the writes of an original that still runs, and an
+  /// empty text otherwise.
+  std::string warning_of_loss() const;
+
+  /// `to` must outlive the job.
+  status load(const restore_site& to);
+
+  /// Returns true if the original may ship changes that belong into this takeover.
+  bool must_catch_up() const;
+
+  /// Waits for a majority of the founders, fences the live incarnation, and applies what that has
+  /// shipped since the choice. Other takeovers need no call: they fence when their cluster has a
+  /// leader (timelines.hpp).
+  status fence_and_catch_up(const founders& who);
+
+  /// Writes the node's own rows.
+  status finish();
+
+  /// Writes `service.token` unless the restore is a copy.
+  status write_service_token(const std::filesystem::path& data_dir) const;
+
+  const stored_backup& source() const noexcept {
+    return from_;
+  }
+
+  /// After finish().
+  const restore_note& note() const noexcept {
+    return note_;
+  }
+
+  bool has_fenced() const noexcept {
+    return has_fenced_;
+  }
+
+private:
+  status remove_stale_votes(const founders_meeting& meeting) const;
+  status check_rivals(const founders_meeting& meeting) const;
+  status fence(const founders_meeting& meeting);
+  status choose_final(const founders_meeting& meeting, stored_backup& out);
+  status catch_up(stored_backup to);
+  status read_settings(cluster_settings& out) const;
+
+  backup_target& target_;
+  restore_order order_;
+  timekeeper clock_;
+  const restore_site* site_ = nullptr;
+  stored_backup from_;
+  frame shipped_settings_;
+  restore_note note_;
+  bool has_fenced_ = false;
+};
+
+} // namespace parley
