@@ -17,3 +17,7 @@ parley_test(cluster_simulation_test cluster/*.cpp UNIT cluster TIMEOUT 1500)
 # One Raft group under the same regime. PARLEY_FIRST_SEED=N begins elsewhere.
 parley_test_program(raft_simulation HOT LIBS parley_persistence parley_allocator)
 parley_test(raft_simulation_test raft/*.cpp TIMEOUT 1500)
+
+# Backups, takeovers and restores over an object store that fails and stalls.
+parley_test_program(recovery_simulation HOT LIBS parley_objects parley_allocator)
+parley_test(recovery_simulation_test recovery/*.cpp TIMEOUT 1500)

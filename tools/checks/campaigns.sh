@@ -41,6 +41,7 @@ clusters() {
 
 nodes() {
   campaign $lives simulation_test
+  campaign 2000 recovery_simulation_test
   campaign $((lives / 50)) actors_test -t babble_test
   campaign $((lives / 25)) dispatcher_test -t '*/crashes_and_failures*'
   RC_PARAMS=max_success=$lives build/tests/unread_test
