@@ -1473,14 +1473,15 @@ export const DeviceKind = { names: [
 
 export interface Error {
   code: ErrorCode; text: string; retryable: boolean; retry_after_ms: number; elsewhere: string[]; stopped: boolean;
+  still_logged_in: boolean;
 }
 export const Error: Struct<Error> =
   struct(1, 2, 0, () => [
     ["code", ErrorCode, 0], ["text", "Text", 0], ["retryable", "Bool", 16], ["retry_after_ms", "Uint32", 1],
-    ["elsewhere", { list: "Text" }, 1], ["stopped", "Bool", 17],
+    ["elsewhere", { list: "Text" }, 1], ["stopped", "Bool", 17], ["still_logged_in", "Bool", 18],
   ], {
     $: { shape: "RetryAdvice" }, code: { form: "error_code" }, retry_after_ms: { json: "" }, elsewhere: { json: "" },
-    stopped: { optional: true },
+    stopped: { optional: true }, still_logged_in: { optional: true },
   });
 
 export type ErrorCode =
@@ -2522,14 +2523,16 @@ export const ServerFrame_Sent: Struct<ServerFrame_Sent> =
 
 export interface ServerFrame_Session {
   user: Id; device: bigint; token: Uint8Array; time: bigint; ticket_key: Uint8Array; name: string;
+  account_created: bigint; device_created: bigint;
 }
 export const ServerFrame_Session: Struct<ServerFrame_Session> =
-  struct(2, 4, 0, () => [
+  struct(4, 4, 0, () => [
     ["user", Id, 0], ["device", "BigUint64", 0], ["token", "Data", 1], ["time", "BigInt64", 1],
-    ["ticket_key", "Data", 2], ["name", "Text", 3],
+    ["ticket_key", "Data", 2], ["name", "Text", 3], ["account_created", "BigInt64", 2],
+    ["device_created", "BigInt64", 3],
   ], {
     user: { json: "user_id" }, device: { form: "short_id" }, token: { optional: true }, ticket_key: { optional: true },
-    name: { optional: true },
+    name: { optional: true }, account_created: { optional: true }, device_created: { optional: true },
   });
 
 export interface ServerFrame_Signal {

@@ -797,6 +797,11 @@ export type Closing = {
   retryable: boolean;
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
+  /**
+   * With `wrong_credentials`: the short token has ended only because another device was logged out. This device keeps
+   * its data, and asks the backend for a new token.
+   */
+  still_logged_in?: boolean;
   /** The number of milliseconds after which the request may be repeated, if it is retryable. */
   retry_after_ms?: number;
   /** The client addresses of other nodes, best first. The client should connect there at once. */
@@ -1380,6 +1385,16 @@ export type DeliveryStep = {
   reason?: string;
 };
 
+/** A restored deployment has taken over. Only webhooks that name this type get it. */
+export type DeploymentRestoredEvent = {
+  /** The id of the event. A repeat of the event has the same id. */
+  id: string;
+  /** The time at which the event happened. */
+  time: Time;
+  type: "deployment.restored";
+  data: RestoreData;
+};
+
 /** A device of the user. */
 export type Device = {
   device: ShortId;
@@ -1481,6 +1496,11 @@ export type Error = {
   retryable: boolean;
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
+  /**
+   * With `wrong_credentials`: the short token has ended only because another device was logged out. This device keeps
+   * its data, and asks the backend for a new token.
+   */
+  still_logged_in?: boolean;
   /** The number of milliseconds after which the request may be repeated, if it is retryable. */
   retry_after_ms?: number;
 };
@@ -3812,6 +3832,14 @@ export type Resolved = {
   room?: Id;
 };
 
+/** A takeover by a restored deployment. */
+export type RestoreData = {
+  /** The restore point, in microseconds since 1970. Later changes and their events were undone. */
+  moment: Time;
+  /** The list is always empty. */
+  people?: Profile[];
+};
+
 /** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 export type Retention = {
   /** The greatest age of a message in seconds, or 0 for no limit. */
@@ -4828,6 +4856,16 @@ export type Session = {
   ticket_key?: Bytes;
   /** The name of the user. The answer has it whenever it has `token`. */
   name?: string;
+  /**
+   * The time at which the account was created. It changes if the account was deleted with its tenant and created again,
+   * and seqs are then reused. Only the answer to `login` has it.
+   */
+  account_created?: Time;
+  /**
+   * The time at which the device was created. If it has changed since the last login, the node has started this device
+   * at the end of each conversation. Only the answer to `login` has it.
+   */
+  device_created?: Time;
 };
 
 /**
@@ -5508,7 +5546,7 @@ export type WebhookEvent =
   | MemberBannedEvent | MemberUnbannedEvent | MemberMutedEvent | UserRegisteredEvent | UserDeletedEvent
   | UserLockedEvent | UserUnlockedEvent | UserAwayEvent | DeviceAddedEvent | DeviceRevokedEvent | ContactAcceptedEvent
   | EventsLostEvent | WebhookTestEvent | UserBlockedEvent | UserUnblockedEvent | ReportCreatedEvent | ReportDecidedEvent
-  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent;
+  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent | DeploymentRestoredEvent;
 
 /** An operator tests the webhook. */
 export type WebhookTestEvent = {

@@ -628,6 +628,9 @@ class Closing(Model):
     stopped: bool | None = None
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
+    still_logged_in: bool | None = None
+    """With `wrong_credentials`: the short token has ended only because another device was logged
+    out. This device keeps its data, and asks the backend for a new token."""
     retry_after_ms: int | None = None
     """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
@@ -1030,6 +1033,17 @@ class DeliveryStep(Model):
     """That rule in an English sentence."""
 
 
+class DeploymentRestoredEvent(Model):
+    """A restored deployment has taken over. Only webhooks that name this type get it."""
+
+    id: str
+    """The id of the event. A repeat of the event has the same id."""
+    time: int
+    """The time at which the event happened."""
+    type: Literal["deployment.restored"]
+    data: RestoreData
+
+
 class Device(Model):
     """A device of the user."""
 
@@ -1172,6 +1186,9 @@ class Error(Model):
     stopped: bool | None = None
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
+    still_logged_in: bool | None = None
+    """With `wrong_credentials`: the short token has ended only because another device was logged
+    out. This device keeps its data, and asks the backend for a new token."""
     retry_after_ms: int | None = None
     """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
@@ -2963,6 +2980,15 @@ class Resolved(Model):
     room: str | None = None
 
 
+class RestoreData(Model):
+    """A takeover by a restored deployment."""
+
+    moment: int
+    """The restore point, in microseconds since 1970. Later changes and their events were undone."""
+    people: list[Profile] | None = None
+    """The list is always empty."""
+
+
 class Retention(Model):
     """The limits on how long messages are kept. A message that is beyond either limit is
     deleted."""
@@ -3821,6 +3847,12 @@ class Session(Model):
     """The secret with which the client makes tickets for files."""
     name: str | None = None
     """The name of the user. The answer has it whenever it has `token`."""
+    account_created: int | None = None
+    """The time at which the account was created. It changes if the account was deleted with its
+    tenant and created again, and seqs are then reused. Only the answer to `login` has it."""
+    device_created: int | None = None
+    """The time at which the device was created. If it has changed since the last login, the node
+    has started this device at the end of each conversation. Only the answer to `login` has it."""
 
 
 class SetDisappearingBody(Model):
@@ -4480,6 +4512,7 @@ WebhookEvent: TypeAlias = Annotated[
     | Annotated[TenantDeletedEvent, Tag("tenant.deleted")]
     | Annotated[TimerUnreadEvent, Tag("timer.unread")]
     | Annotated[TimerRefusedEvent, Tag("timer.refused")]
+    | Annotated[DeploymentRestoredEvent, Tag("deployment.restored")]
     | Annotated[UnknownWebhookEvent, Tag("unknown")],
     by_tag("type", {
         "message.created", "message.edited", "message.recalled", "reaction.added",
@@ -4489,7 +4522,7 @@ WebhookEvent: TypeAlias = Annotated[
         "user.registered", "user.deleted", "user.locked", "user.unlocked", "user.away",
         "device.added", "device.revoked", "contact.accepted", "events.lost", "webhook.test",
         "user.blocked", "user.unblocked", "report.created", "report.decided", "tenant.deleted",
-        "timer.unread", "timer.refused"
+        "timer.unread", "timer.refused", "deployment.restored"
     }),
 ]
 """An event tells a webhook or a feed about one thing that happened. A webhook that was added

@@ -528,8 +528,9 @@ final class ClientId extends Model {
 /// The node pushes this before it closes the connection, with the reason.
 final class Closing extends Model {
   Closing({required String code, required String text, required bool retryable, required List<String> elsewhere,
-      bool? stopped, int? retryAfterMs}) : super(fieldsOf({'code': code, 'text': text, 'retryable': retryable,
-      'elsewhere': elsewhere, 'stopped': stopped, 'retry_after_ms': retryAfterMs}));
+      bool? stopped, bool? stillLoggedIn, int? retryAfterMs}) : super(fieldsOf({'code': code, 'text': text,
+      'retryable': retryable, 'elsewhere': elsewhere, 'stopped': stopped, 'still_logged_in': stillLoggedIn,
+      'retry_after_ms': retryAfterMs}));
   const Closing.fromJson(super.json);
   /// See [ErrorCode].
   String get code => json['code'] as String;
@@ -541,6 +542,9 @@ final class Closing extends Model {
   List<String> get elsewhere => readList(json['elsewhere'], (x) => x as String);
   /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
   bool? get stopped => json['stopped'] == null ? null : json['stopped'] as bool;
+  /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
+  /// keeps its data, and asks the backend for a new token.
+  bool? get stillLoggedIn => json['still_logged_in'] == null ? null : json['still_logged_in'] as bool;
   /// The number of milliseconds after which the request may be repeated, if it is retryable.
   int? get retryAfterMs => json['retry_after_ms'] == null ? null : json['retry_after_ms'] as int;
 }
@@ -815,9 +819,9 @@ final class Dropped extends Model {
 
 /// The node has refused a request, or is closing the connection.
 final class ErrorInfo extends Model {
-  ErrorInfo({required String code, required String text, required bool retryable, bool? stopped, int? retryAfterMs})
-      : super(fieldsOf({'code': code, 'text': text, 'retryable': retryable, 'stopped': stopped, 'retry_after_ms':
-      retryAfterMs}));
+  ErrorInfo({required String code, required String text, required bool retryable, bool? stopped, bool?
+      stillLoggedIn, int? retryAfterMs}) : super(fieldsOf({'code': code, 'text': text, 'retryable': retryable,
+      'stopped': stopped, 'still_logged_in': stillLoggedIn, 'retry_after_ms': retryAfterMs}));
   const ErrorInfo.fromJson(super.json);
   /// See [ErrorCode].
   String get code => json['code'] as String;
@@ -827,6 +831,9 @@ final class ErrorInfo extends Model {
   bool get retryable => json['retryable'] as bool;
   /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
   bool? get stopped => json['stopped'] == null ? null : json['stopped'] as bool;
+  /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
+  /// keeps its data, and asks the backend for a new token.
+  bool? get stillLoggedIn => json['still_logged_in'] == null ? null : json['still_logged_in'] as bool;
   /// The number of milliseconds after which the request may be repeated, if it is retryable.
   int? get retryAfterMs => json['retry_after_ms'] == null ? null : json['retry_after_ms'] as int;
 }
@@ -2079,8 +2086,9 @@ final class ServerFrame extends Model {
 /// The device is now logged in.
 final class SessionInfo extends Model {
   SessionInfo({required String userId, required String device, required int time, String? token, String? ticketKey,
-      String? name}) : super(fieldsOf({'user_id': userId, 'device': device, 'time': time, 'token': token,
-      'ticket_key': ticketKey, 'name': name}));
+      String? name, int? accountCreated, int? deviceCreated}) : super(fieldsOf({'user_id': userId, 'device': device,
+      'time': time, 'token': token, 'ticket_key': ticketKey, 'name': name, 'account_created': accountCreated,
+      'device_created': deviceCreated}));
   const SessionInfo.fromJson(super.json);
   String get userId => json['user_id'] as String;
   String get device => json['device'] as String;
@@ -2092,6 +2100,12 @@ final class SessionInfo extends Model {
   String? get ticketKey => json['ticket_key'] == null ? null : json['ticket_key'] as String;
   /// The name of the user. The answer has it whenever it has `token`.
   String? get name => json['name'] == null ? null : json['name'] as String;
+  /// The time at which the account was created. It changes if the account was deleted with its tenant and created
+  /// again, and seqs are then reused. Only the answer to `login` has it.
+  int? get accountCreated => json['account_created'] == null ? null : json['account_created'] as int;
+  /// The time at which the device was created. If it has changed since the last login, the node has started this
+  /// device at the end of each conversation. Only the answer to `login` has it.
+  int? get deviceCreated => json['device_created'] == null ? null : json['device_created'] as int;
 }
 
 /// A small event from a member or a backend. It is not stored, and may be lost.

@@ -1062,7 +1062,30 @@ data class Closing(
     val stopped: Boolean? = null,
     /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
-)
+    /**
+     * With `wrong_credentials`: the short token has ended only because another device was logged out. This
+     * device keeps its data, and asks the backend for a new token.
+     */
+    @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        code: String,
+        text: String,
+        retryable: Boolean,
+        elsewhere: List<String>,
+        stopped: Boolean?,
+        retryAfterMs: Long?,
+    ) : this(
+        code,
+        text,
+        retryable,
+        elsewhere,
+        stopped,
+        retryAfterMs,
+        null,
+    )
+}
 
 /** Confirms notices, so that they do not come again. */
 @Serializable
@@ -1639,6 +1662,17 @@ data class DeliveryStep(
     val reason: String? = null,
 )
 
+/** A restored deployment has taken over. Only webhooks that name this type get it. */
+@Serializable
+data class DeploymentRestoredEvent(
+    /** The id of the event. A repeat of the event has the same id. */
+    override val id: String,
+    /** The time at which the event happened. */
+    override val time: Long,
+    override val type: String,
+    val data: RestoreData,
+) : WebhookEvent
+
 /** A device of the user. */
 @Serializable
 data class Device(
@@ -1794,7 +1828,28 @@ data class Error(
     val stopped: Boolean? = null,
     /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
-)
+    /**
+     * With `wrong_credentials`: the short token has ended only because another device was logged out. This
+     * device keeps its data, and asks the backend for a new token.
+     */
+    @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        code: String,
+        text: String,
+        retryable: Boolean,
+        stopped: Boolean?,
+        retryAfterMs: Long?,
+    ) : this(
+        code,
+        text,
+        retryable,
+        stopped,
+        retryAfterMs,
+        null,
+    )
+}
 
 /** A change of a room, in its timeline or in its log. */
 @Serializable
@@ -3901,6 +3956,15 @@ data class Resolved(
     val room: String? = null,
 )
 
+/** A takeover by a restored deployment. */
+@Serializable
+data class RestoreData(
+    /** The restore point, in microseconds since 1970. Later changes and their events were undone. */
+    val moment: Long,
+    /** The list is always empty. */
+    val people: List<Profile>? = null,
+)
+
 /** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 @Serializable
 data class Retention(
@@ -5097,7 +5161,36 @@ data class Session(
     @SerialName("ticket_key") val ticketKey: String? = null,
     /** The name of the user. The answer has it whenever it has `token`. */
     val name: String? = null,
-)
+    /**
+     * The time at which the account was created. It changes if the account was deleted with its tenant and
+     * created again, and seqs are then reused. Only the answer to `login` has it.
+     */
+    @SerialName("account_created") val accountCreated: Long? = null,
+    /**
+     * The time at which the device was created. If it has changed since the last login, the node has started
+     * this device at the end of each conversation. Only the answer to `login` has it.
+     */
+    @SerialName("device_created") val deviceCreated: Long? = null,
+) {
+    /** The constructor of the last release, for Java. */
+    constructor(
+        userId: String,
+        device: String,
+        time: Long,
+        token: String?,
+        ticketKey: String?,
+        name: String?,
+    ) : this(
+        userId,
+        device,
+        time,
+        token,
+        ticketKey,
+        name,
+        null,
+        null,
+    )
+}
 
 /** Makes new messages disappear after a time; in a direct chat, only your own. */
 @Serializable
@@ -5917,6 +6010,7 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
         "tenant.deleted",
         "timer.unread",
         "timer.refused",
+        "deployment.restored",
     )
 
     override fun selectDeserializer(element: JsonElement): DeserializationStrategy<WebhookEvent> =
@@ -5957,6 +6051,7 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
             "tenant.deleted" -> TenantDeletedEvent.serializer()
             "timer.unread" -> TimerUnreadEvent.serializer()
             "timer.refused" -> TimerRefusedEvent.serializer()
+            "deployment.restored" -> DeploymentRestoredEvent.serializer()
             else -> UnknownWebhookEvent.serializer()
         }
 }

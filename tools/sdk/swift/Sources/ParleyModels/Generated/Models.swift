@@ -578,6 +578,9 @@ public struct Closing: JSONRecord {
     public var elsewhere: [String] { field("elsewhere") }
     /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
     public var stopped: Bool? { field("stopped") }
+    /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
+    /// keeps its data, and asks the backend for a new token.
+    public var stillLoggedIn: Bool? { field("still_logged_in") }
     /// The number of milliseconds after which the request may be repeated, if it is retryable.
     public var retryAfterMs: Int? { field("retry_after_ms") }
 }
@@ -851,6 +854,9 @@ public struct Refusal: JSONRecord {
     public var retryable: Bool { field("retryable") }
     /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
     public var stopped: Bool? { field("stopped") }
+    /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
+    /// keeps its data, and asks the backend for a new token.
+    public var stillLoggedIn: Bool? { field("still_logged_in") }
     /// The number of milliseconds after which the request may be repeated, if it is retryable.
     public var retryAfterMs: Int? { field("retry_after_ms") }
 }
@@ -2260,6 +2266,12 @@ public struct Session: JSONRecord {
     public var ticketKey: String? { field("ticket_key") }
     /// The name of the user. The answer has it whenever it has `token`.
     public var name: String? { field("name") }
+    /// The time at which the account was created. It changes if the account was deleted with its tenant and created
+    /// again, and seqs are then reused. Only the answer to `login` has it.
+    public var accountCreated: Int? { field("account_created") }
+    /// The time at which the device was created. If it has changed since the last login, the node has started this
+    /// device at the end of each conversation. Only the answer to `login` has it.
+    public var deviceCreated: Int? { field("device_created") }
 }
 
 /// A small event from a member or a backend. It is not stored, and may be lost.
