@@ -72,8 +72,8 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
 
 # What single files may include on top.
 EXCEPTIONS: list[tuple[str, set[str]]] = [
-    (r"schema/\w+/(codec|cluster_map|\w+_codec|message_row|raft_message|record|request_name)"
-     r"\.cpp|schema/(capnp_frame|mapping)\.hpp|actors/core/mail/mail_codec\.cpp",
+    (r"schema/\w+/(codec|cluster_map|\w+_codec|message_row|raft_message|record|request_name"
+     r"|row_texts)\.cpp|schema/(capnp_frame|mapping)\.hpp|actors/core/mail/mail_codec\.cpp",
      {"capnp"}),  # The codecs.
     (r"schema/generator/\w+\.[ch]pp", {"capnp", "nlohmann"}),
     (r"schema/json/\w+\.[ch]pp", {"nlohmann"}),

@@ -264,7 +264,7 @@ void recovery_world::recover_for_good() {
 }
 
 deployment& recovery_world::add(const standing& restored, std::unique_ptr<memory_store> rows,
-                                shared_keys keys) {
+                                const shared_keys& keys) {
   auto self = restored;
   if (self.self.id == incarnation::undrawn)
     self.self.id = dice() | incarnation::drawn_bit;

@@ -100,8 +100,8 @@ struct shard_with_history {
   bool backup_contains(std::string_view bytes) const {
     auto all = index();
     std::vector<effect> batch;
-    for (auto names : {all.pieces, all.deltas})
-      for (auto& name : names) {
+    for (auto names : {&all.pieces, &all.deltas})
+      for (auto& name : *names) {
         backup_piece piece;
         BOOST_REQUIRE(target->read({0}, name, piece).ok());
         BOOST_REQUIRE(target->unpack({0}, name, piece, batch).ok());
@@ -200,7 +200,9 @@ BOOST_FIXTURE_TEST_CASE(too_many_keys_a_replaced_shard_or_a_week_make_the_backup
   untracked(101);
   effect replacing;
   replacing.cleared.push_back(keys::everything(shard_id{0}));
-  changed_keys::write_scope{&changed, {&replacing, 1}};
+  {
+    changed_keys::write_scope tracked{&changed, {&replacing, 1}};
+  }
   back_up();
   BOOST_TEST((restored() == rows_in(rows)));
   untracked(102);
