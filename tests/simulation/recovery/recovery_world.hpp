@@ -90,7 +90,8 @@ private:
   void undo();
   void rotate_key();
   void recover_for_good();
-  deployment& add(const standing& restored, std::unique_ptr<memory_store> rows, const shared_keys& keys);
+  deployment& add(const standing& restored, std::unique_ptr<memory_store> rows,
+                  const shared_keys& keys);
   deployment* any_running();
   bool one_in(uint64_t count);
   void trace(const std::string& what) const;

@@ -350,7 +350,10 @@ int review_restore(const options& how, const backup_words& words) {
   auto is_pending = !review.empty();
   if (is_pending && (words.revoke || words.accept)) {
     auto decision = words.revoke ? verb::revoke_access : verb::keep_access;
-    if (auto said = node.try_asking(admin::cluster_backup{decision}); said.status != done)
+    std::string key;
+    or_fail(read_admin_key(how, key));
+    auto said = admin_connection{how, key}.ask(admin::cluster_backup{decision});
+    if (said.status != done)
       return fail(said.status, said.text);
     for (facts state; !(state = look()).empty();
          std::this_thread::sleep_for(limits::takeover_noticed_within))

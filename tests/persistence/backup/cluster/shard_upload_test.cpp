@@ -200,9 +200,7 @@ BOOST_FIXTURE_TEST_CASE(too_many_keys_a_replaced_shard_or_a_week_make_the_backup
   untracked(101);
   effect replacing;
   replacing.cleared.push_back(keys::everything(shard_id{0}));
-  {
-    changed_keys::write_scope tracked{&changed, {&replacing, 1}};
-  }
+  { changed_keys::write_scope tracked{&changed, {&replacing, 1}}; }
   back_up();
   BOOST_TEST((restored() == rows_in(rows)));
   untracked(102);
