@@ -214,8 +214,7 @@ class GoingBack(Case):
         def access() -> list[bool]:
             return [request(node, "GET", "/v1/users", None, leaked).status == 200,
                     node.operate("GET", "status", key=dismissed).status == 200,
-                    request(node, "GET", "/v1/me", None, stolen).status == 200,
-                    self.log_in(node, "correct horse") < 300]
+                    request(node, "GET", "/v1/me", None, stolen).status == 200]
         review = node.ctl("backup", "review")
         self.assertEqual({(x["what"], x["user"]) for x in review["undone"]},
                          {("api-key", "shop"), ("operator", ""), ("password", "eve"),
@@ -223,10 +222,13 @@ class GoingBack(Case):
                           ("erased-messages", "")})
         self.assertIn("does not show what was revoked", review["unknown"][-1])
         self.assertIn("api-key shop/leaked", ctl(node, "status").stdout)
-        self.assertEqual((metric(node, "parley_restore_unreviewed"), access()), (1, [True] * 4))
+        self.assertEqual((metric(node, "parley_restore_unreviewed"), access()), (1, [True] * 3))
+        self.assertLess(self.log_in(node, "correct horse"), 300)
 
         self.assertFalse(node.ctl("backup", "review", "--revoke")["pending"])
-        self.assertEqual((metric(node, "parley_restore_unreviewed"), access()), (0, [False] * 4))
+        self.assertEqual(metric(node, "parley_restore_unreviewed"), 0)
+        self.assertGreaterEqual(self.log_in(node, "correct horse"), 400)
+        wait_for(lambda: not any(access()))  # Nodes cache credentials for some seconds.
         self.assertLess(self.log_in(node, "a newer one"), 300)
         for token, path in (kept, "/v1/users"), (gone, "/v1/me"):
             self.assertEqual(request(node, "GET", path, None, token).status, 200)
