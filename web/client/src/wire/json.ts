@@ -1385,6 +1385,16 @@ export type DeliveryStep = {
   reason?: string;
 };
 
+/** A restored deployment has taken over. Only webhooks that name this type get it. */
+export type DeploymentRestoredEvent = {
+  /** The id of the event. A repeat of the event has the same id. */
+  id: string;
+  /** The time at which the event happened. */
+  time: Time;
+  type: "deployment.restored";
+  data: RestoreData;
+};
+
 /** A device of the user. */
 export type Device = {
   device: ShortId;
@@ -3822,6 +3832,14 @@ export type Resolved = {
   room?: Id;
 };
 
+/** A takeover by a restored deployment. */
+export type RestoreData = {
+  /** The restore point, in microseconds since 1970. Later changes and their events were undone. */
+  moment: Time;
+  /** The list is always empty. */
+  people?: Profile[];
+};
+
 /** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 export type Retention = {
   /** The greatest age of a message in seconds, or 0 for no limit. */
@@ -5528,7 +5546,7 @@ export type WebhookEvent =
   | MemberBannedEvent | MemberUnbannedEvent | MemberMutedEvent | UserRegisteredEvent | UserDeletedEvent
   | UserLockedEvent | UserUnlockedEvent | UserAwayEvent | DeviceAddedEvent | DeviceRevokedEvent | ContactAcceptedEvent
   | EventsLostEvent | WebhookTestEvent | UserBlockedEvent | UserUnblockedEvent | ReportCreatedEvent | ReportDecidedEvent
-  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent;
+  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent | DeploymentRestoredEvent;
 
 /** An operator tests the webhook. */
 export type WebhookTestEvent = {

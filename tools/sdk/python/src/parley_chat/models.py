@@ -1033,6 +1033,17 @@ class DeliveryStep(Model):
     """That rule in an English sentence."""
 
 
+class DeploymentRestoredEvent(Model):
+    """A restored deployment has taken over. Only webhooks that name this type get it."""
+
+    id: str
+    """The id of the event. A repeat of the event has the same id."""
+    time: int
+    """The time at which the event happened."""
+    type: Literal["deployment.restored"]
+    data: RestoreData
+
+
 class Device(Model):
     """A device of the user."""
 
@@ -2969,6 +2980,15 @@ class Resolved(Model):
     room: str | None = None
 
 
+class RestoreData(Model):
+    """A takeover by a restored deployment."""
+
+    moment: int
+    """The restore point, in microseconds since 1970. Later changes and their events were undone."""
+    people: list[Profile] | None = None
+    """The list is always empty."""
+
+
 class Retention(Model):
     """The limits on how long messages are kept. A message that is beyond either limit is
     deleted."""
@@ -4492,6 +4512,7 @@ WebhookEvent: TypeAlias = Annotated[
     | Annotated[TenantDeletedEvent, Tag("tenant.deleted")]
     | Annotated[TimerUnreadEvent, Tag("timer.unread")]
     | Annotated[TimerRefusedEvent, Tag("timer.refused")]
+    | Annotated[DeploymentRestoredEvent, Tag("deployment.restored")]
     | Annotated[UnknownWebhookEvent, Tag("unknown")],
     by_tag("type", {
         "message.created", "message.edited", "message.recalled", "reaction.added",
@@ -4501,7 +4522,7 @@ WebhookEvent: TypeAlias = Annotated[
         "user.registered", "user.deleted", "user.locked", "user.unlocked", "user.away",
         "device.added", "device.revoked", "contact.accepted", "events.lost", "webhook.test",
         "user.blocked", "user.unblocked", "report.created", "report.decided", "tenant.deleted",
-        "timer.unread", "timer.refused"
+        "timer.unread", "timer.refused", "deployment.restored"
     }),
 ]
 """An event tells a webhook or a feed about one thing that happened. A webhook that was added

@@ -1689,6 +1689,17 @@ data class DeliveryStep(
     val reason: String? = null,
 )
 
+/** A restored deployment has taken over. Only webhooks that name this type get it. */
+@Serializable
+data class DeploymentRestoredEvent(
+    /** The id of the event. A repeat of the event has the same id. */
+    override val id: String,
+    /** The time at which the event happened. */
+    override val time: Long,
+    override val type: String,
+    val data: RestoreData,
+) : WebhookEvent
+
 /** A device of the user. */
 @Serializable
 data class Device(
@@ -4083,6 +4094,15 @@ data class Resolved(
     val room: String? = null,
 )
 
+/** A takeover by a restored deployment. */
+@Serializable
+data class RestoreData(
+    /** The restore point, in microseconds since 1970. Later changes and their events were undone. */
+    val moment: Long,
+    /** The list is always empty. */
+    val people: List<Profile>? = null,
+)
+
 /** The limits on how long messages are kept. A message that is beyond either limit is deleted. */
 @Serializable
 data class Retention(
@@ -6151,6 +6171,7 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
         "tenant.deleted",
         "timer.unread",
         "timer.refused",
+        "deployment.restored",
     )
 
     override fun selectDeserializer(element: JsonElement): DeserializationStrategy<WebhookEvent> =
@@ -6191,6 +6212,7 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
             "tenant.deleted" -> TenantDeletedEvent.serializer()
             "timer.unread" -> TimerUnreadEvent.serializer()
             "timer.refused" -> TimerRefusedEvent.serializer()
+            "deployment.restored" -> DeploymentRestoredEvent.serializer()
             else -> UnknownWebhookEvent.serializer()
         }
 }
