@@ -54,6 +54,12 @@ BOOST_AUTO_TEST_CASE(with_an_event) {
   BOOST_TEST(miscounts(with(lively(), {says(bob, 4, 1, 2)})) == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(with_an_own_message) {
+  auto late_reply = with(lively(), {sends(bob, 1), stored(bob, 1, 5), gets(ada, 5, bob, 1)});
+  BOOST_TEST(miscounts(with(late_reply, {says(bob, 5, 1, 1)})) == 0u);
+  BOOST_TEST(miscounts(with(late_reply, {says(bob, 5, 1, 2)})) == 1u);
+}
+
 BOOST_AUTO_TEST_CASE(with_what_was_read) {
   BOOST_TEST(miscounts(with(lively(), {rest{}, says(bob, 4, 1, 2)})) == 1u);
 }

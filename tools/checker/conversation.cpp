@@ -43,7 +43,7 @@ void conversation::delivered(const party& to, seq_t seq, const party& by, uint64
 void conversation::stands(seq_t seq, const party& by, uint64_t counter, bool acknowledged) {
   if (!timeline_.believes(seq))
     return;
-  unread_.stands(seq, counter != 0 && !revisions_.is_open(by.device, counter));
+  unread_.stands(seq, by.user, counter != 0 && !revisions_.is_open(by.device, counter));
   revisions_.stands(by.device, counter, seq, acknowledged);
   if (counter != 0)
     receipts_.wrote(by.user, seq);
@@ -116,7 +116,7 @@ void conversation::receipt(const party& to, user_id of, seq_t delivered, seq_t r
 }
 
 void conversation::counted(const party& to, seq_t head, seq_t read, uint64_t count, bool at_rest) {
-  unread_.told(to.device, head, read, count);
+  unread_.told(to.device, to.user, head, read, count);
   receipts_.told_own(to, read, at_rest);
 }
 

@@ -6,17 +6,17 @@
 
 namespace parley::checker {
 
-void unread::stands(seq_t seq, bool counts) {
+void unread::stands(seq_t seq, user_id author, bool counts) {
   if (seq < base_)
     return;
   if (seq - base_ >= places_.size())
     places_.resize(seq - base_ + 1);
   auto& at = places_[seq - base_];
-  if (at != place::unknown)
+  if (at.kind != place::unknown)
     return;
-  at = counts ? place::counts : place::passes;
+  at = {counts ? place::counts : place::passes, author};
   std::erase_if(waiting_, [&](const claim& x) {
-    if (count(x.read, x.head).unknown != 0)
+    if (count(x).unknown != 0)
       return false;
     judge(x);
     return true;
@@ -24,17 +24,17 @@ void unread::stands(seq_t seq, bool counts) {
 }
 
 void unread::may_go(seq_t seq) {
-  if (seq >= base_ && seq - base_ < places_.size() && places_[seq - base_] != place::passes)
-    places_[seq - base_] = place::either;
+  if (seq >= base_ && seq - base_ < places_.size() && places_[seq - base_].kind != place::passes)
+    places_[seq - base_].kind = place::either;
 }
 
 void unread::may_go_before(seq_t seq) {
   kept_from_ = std::max(kept_from_, seq);
 }
 
-void unread::told(device_id to, seq_t head, seq_t read, uint64_t count_told) {
-  claim now{to, head, read, count_told};
-  if (count(read, head).unknown != 0)
+void unread::told(device_id to, user_id user, seq_t head, seq_t read, uint64_t count_told) {
+  claim now{to, user, head, read, count_told};
+  if (count(now).unknown != 0)
     waiting_.push_back(now);
   else
     judge(now);
@@ -47,22 +47,24 @@ void unread::forget(seq_t read) {
     places_.pop_front();
 }
 
-unread::sum unread::count(seq_t read, seq_t head) const {
+unread::sum unread::count(const claim& x) const {
   sum all;
   auto end = base_ + places_.size();
-  for (auto seq = std::max(read + 1, base_); seq <= head && seq < end; ++seq) {
-    auto at = places_[seq - base_];
+  for (auto seq = std::max(x.read + 1, base_); seq <= x.head && seq < end; ++seq) {
+    auto [at, author] = places_[seq - base_];
+    if (at == place::counts && author == x.user)
+      continue;
     (seq < kept_from_ ? all.either : all.counting) += at == place::counts;
     all.either += at == place::either;
     all.unknown += at == place::unknown;
   }
-  if (head >= end)
-    all.unknown += head - std::max(read + 1, end) + 1;
+  if (x.head >= end)
+    all.unknown += x.head - std::max(x.read + 1, end) + 1;
   return all;
 }
 
 void unread::judge(const claim& x) {
-  auto all = count(x.read, x.head);
+  auto all = count(x);
   if (x.read + 1 < base_ && x.read < x.head)
     return; // An answer of long ago.
   if (all.counting <= x.count && x.count <= all.counting + all.unknown + all.either)

@@ -161,6 +161,7 @@ void case_commands::tell(const record::report_case& of, const decide_case& x) {
     names.insert(of.user);
   auto service = on_behalf_of(service_name, room_.tenant);
   service.quiet = true;
+  service.device = device_id{1}; // Webhooks recognize scheduled messages by device 0.
   auto from = std::make_shared<const origin>(std::move(service));
   auto counter = digest_of(in_hex(room_.id), in_hex(x.seq) + in_hex(of.version)) | 1;
   for (auto& name : names) {

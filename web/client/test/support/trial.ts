@@ -134,9 +134,9 @@ export class Trial {
         assert.ok((await player.observations()).some(x => x.what === "delivered" && x.text === last.text));
         const { conversations } = await user.http<ListPage>("GET", "conversations");
         const { read, unread } = conversations.find(x => x.conversation === conversation)!;
-        assert.equal(read, history.filter(own).at(-1)!.seq);
+        assert.ok(read <= history.filter(own).at(-1)!.seq); // A write reads only what its author saw.
         for (const count of [unread, ...await player.run("all", (bot, id) => bot.unread(id), conversation)])
-          assert.equal(count, history.filter(x => x.seq > read).length);
+          assert.equal(count, history.filter(x => x.seq > read && !own(x)).length);
       });
     }
   }
