@@ -32,8 +32,13 @@ struct preview_client::pool {
     if (page.outcome != preview_outcome::fetched)
       return {page.outcome};
     auto head = core::read_page_head(page.body, page.type);
-    auto picture =
-      head.picture.empty() ? "" : transfers.get(head.picture, page.url, link_target::picture).body;
+    auto base = head.base.empty() ? page.url : absolute_url(head.base, page.url);
+    auto load = [this, &base](const std::string& url) {
+      return url.empty() ? "" : transfers.get(url, base, link_target::picture).body;
+    };
+    auto picture = load(head.picture);
+    if (!core::is_preview_picture(picture) && head.fallback_picture != head.picture)
+      picture = load(head.fallback_picture);
     return core::preview_of(link, head, std::move(picture));
   }
 

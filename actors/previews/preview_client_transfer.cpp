@@ -11,17 +11,6 @@ namespace parley {
 
 namespace {
 
-/// Returns an empty text if the result is no URL.
-std::string absolute_url(const std::string& link, const std::string& base) {
-  curl::url url{curl_url(), curl_url_cleanup};
-  if (!base.empty())
-    curl_url_set(url.get(), CURLUPART_URL, base.c_str(), 0);
-  auto is_url =
-    curl_url_set(url.get(), CURLUPART_URL, link.c_str(), CURLU_URLENCODE | CURLU_ALLOW_SPACE)
-    == CURLUE_OK;
-  return is_url ? curl::part_of(url, CURLUPART_URL) : "";
-}
-
 /// The callbacks of one transfer.
 struct download {
   core::link_answer answer;
@@ -43,6 +32,16 @@ struct download {
 };
 
 } // namespace
+
+std::string absolute_url(const std::string& link, const std::string& base) {
+  curl::url url{curl_url(), curl_url_cleanup};
+  if (!base.empty())
+    curl_url_set(url.get(), CURLUPART_URL, base.c_str(), 0);
+  auto is_url =
+    curl_url_set(url.get(), CURLUPART_URL, link.c_str(), CURLU_URLENCODE | CURLU_ALLOW_SPACE)
+    == CURLUE_OK;
+  return is_url ? curl::part_of(url, CURLUPART_URL) : "";
+}
 
 preview_transfers::preview_transfers(core::address_rules rules, std::string authorities)
     : rules_(std::move(rules)), authorities_(std::move(authorities)) {

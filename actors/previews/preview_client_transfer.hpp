@@ -12,6 +12,9 @@
 
 namespace parley {
 
+/// Resolves `link` against the URL `base`. Returns an empty text if the result is no URL.
+std::string absolute_url(const std::string& link, const std::string& base);
+
 /// Loads pages and pictures with libcurl. Blocks, and is safe to share.
 ///
 /// It follows redirects itself. For each step it resolves the host and checks every address, and

@@ -73,16 +73,29 @@ std::string_view picture_type(std::string_view bytes) {
   return bytes.starts_with("RIFF") && bytes.find("WEBP") == 8 ? "image/webp" : "";
 }
 
+/// Returns true for the quotation marks, spaces and punctuation beyond ASCII. Hyphens and the en
+/// dash are parts of paths, as in Wikipedia.
+static bool begins_with_punctuation(std::string_view x) {
+  auto begins_with_any = [x](std::initializer_list<std::string_view> marks) {
+    return std::ranges::any_of(marks, [x](auto mark) { return x.starts_with(mark); });
+  };
+  return begins_with_any({"\xc2\xa0", "\xc2\xab", "\xc2\xbb", "\xe2\x80", "\xe3\x80", "\xef\xbc"})
+         && !begins_with_any({"\u2010", "\u2011", "\u2012", "\u2013"});
+}
+
 std::string_view first_link(std::string_view text) {
   auto start = std::min(text.find("http://"), text.find("https://"));
   if (start == std::string_view::npos)
     return {};
   auto link = text.substr(start, text.find_first_of(" \t\r\n<>\"`", start) - start);
-  // These bytes begin the quotation marks, spaces and punctuation beyond ASCII.
-  for (auto mark : {"\xc2\xa0", "\xc2\xab", "\xc2\xbb", "\xe2\x80", "\xe3\x80", "\xef\xbc"})
-    link = link.substr(0, link.find(mark));
-  std::string_view closing = link.find('(') == std::string_view::npos ? ".,;:!?'*])" : ".,;:!?'*]";
-  return link.substr(0, link.find_last_not_of(closing) + 1);
+  int open_brackets = 0;
+  for (size_t i = 0; i < link.size(); ++i) {
+    open_brackets += link[i] == '(' || link[i] == '[';
+    open_brackets -= link[i] == ')' || link[i] == ']';
+    if (open_brackets < 0 || begins_with_punctuation(link.substr(i)))
+      link = link.substr(0, i);
+  }
+  return link.substr(0, link.find_last_not_of(".,;:!?'*") + 1);
 }
 
 std::string fallback_line(size_t attachments, bool behind_text) {

@@ -8,8 +8,12 @@
 
 namespace parley::core {
 
+bool is_preview_picture(std::string_view bytes) {
+  return bytes.size() <= limits::link_picture_bytes && !wire::picture_type(bytes).empty();
+}
+
 link_preview preview_of(std::string_view link, const page_head& head, std::string picture) {
-  if (picture.size() > limits::link_picture_bytes || wire::picture_type(picture).empty())
+  if (!is_preview_picture(picture))
     picture.clear();
   if (head.title.empty() && head.description.empty() && picture.empty())
     return {preview_outcome::empty};

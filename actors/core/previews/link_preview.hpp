@@ -12,6 +12,9 @@ struct link_preview {
   std::string picture{};
 };
 
+/// Returns true if a room may store these bytes as a preview's picture.
+bool is_preview_picture(std::string_view bytes);
+
 /// Leaves out a picture that the room may not store.
 link_preview preview_of(std::string_view link, const page_head& head, std::string picture);
 

@@ -19,7 +19,8 @@ std::string_view charset_in(std::string_view type) {
   return rest.substr(0, rest.find_first_of("\"'; "));
 }
 
-/// Finds the texts of a head as they are written.
+/// Finds the texts of a head as they are written. If the head has no title it reads on, because
+/// some frameworks stream their tags into the body.
 class head_scanner {
 public:
   explicit head_scanner(std::string_view page) : rest_(page) {
@@ -40,9 +41,9 @@ public:
   }
 
 private:
-  /// The attributes that count in a `meta`.
+  /// The attributes that count in a `meta` or a `base`.
   struct attributes {
-    std::string_view name, property, content, charset, http_equiv;
+    std::string_view name, property, content, charset, http_equiv, href;
   };
 
   bool skip_behind(std::string_view mark) {
@@ -70,14 +71,21 @@ private:
   }
 
   void read_element(std::string_view tag) {
-    has_ended_ = !rest_.empty() && (ascii::is(tag, "/head") || ascii::is(tag, "body"));
-    if (auto all = read_attributes(); all && ascii::is(tag, "meta")) {
+    if (!in_body_ && !rest_.empty() && (ascii::is(tag, "/head") || ascii::is(tag, "body"))) {
+      in_body_ = true;
+      has_ended_ = !best_of({"og:title", "twitter:title", "title"}).empty();
+    }
+    auto all = read_attributes();
+    if (all && ascii::is(tag, "base"))
+      note("base", all->href);
+    if (all && ascii::is(tag, "meta")) {
       note(all->property, all->content);
       note(all->name, all->content);
       note("charset",
            ascii::is(all->http_equiv, "content-type") ? charset_in(all->content) : all->charset);
     }
-    for (std::string_view end : {"</title", "</script", "</style", "</noscript", "</template"})
+    for (std::string_view end :
+         {"</title", "</script", "</style", "</noscript", "</template", "</svg"})
       if (auto inner = rest_; ascii::is(tag, end.substr(2)) && skip_behind(end))
         note(tag, inner.substr(0, inner.size() - rest_.size() - end.size()));
   }
@@ -101,6 +109,8 @@ private:
         result.charset = value;
       else if (ascii::is(name, "http-equiv"))
         result.http_equiv = value;
+      else if (ascii::is(name, "href"))
+        result.href = value;
     }
   }
 
@@ -119,6 +129,7 @@ private:
   }
 
   std::string_view rest_;
+  bool in_body_ = false;
   bool has_ended_ = false;
   std::map<std::string_view, std::string_view> found_{{"og:title", ""},
                                                       {"twitter:title", ""},
@@ -128,6 +139,8 @@ private:
                                                       {"description", ""},
                                                       {"og:site_name", ""},
                                                       {"og:image", ""},
+                                                      {"og:image:url", ""},
+                                                      {"base", ""},
                                                       {"twitter:image", ""},
                                                       {"charset", ""}};
 };
@@ -142,12 +155,17 @@ page_head read_page_head(std::string_view page, std::string_view type) {
   auto text = [&head, charset](std::initializer_list<std::string_view> names, size_t most) {
     return page_text(head.best_of(names), charset, most);
   };
-  auto picture = text({"og:image", "twitter:image"}, 2 * limits::link_bytes);
+  auto url = [&text](std::initializer_list<std::string_view> names) {
+    auto result = text(names, 2 * limits::link_bytes);
+    return result.size() <= limits::link_bytes ? result : "";
+  };
   return {
     text({"og:title", "twitter:title", "title"}, limits::link_title_bytes),
     text({"og:description", "twitter:description", "description"}, limits::link_description_bytes),
     text({"og:site_name"}, limits::link_title_bytes),
-    picture.size() <= limits::link_bytes ? picture : ""};
+    url({"og:image", "og:image:url", "twitter:image"}),
+    url({"twitter:image"}),
+    url({"base"})};
 }
 
 bool has_whole_head(std::string_view page) {

@@ -13,13 +13,15 @@ struct page_head {
   std::string title;
   std::string description;
   std::string site;
-  std::string picture; ///< A URL, which may be relative.
+  std::string picture;            ///< A URL, which may be relative.
+  std::string fallback_picture{}; ///< The same, in case that one is unusable.
+  std::string base{};             ///< The URL that those are relative to, if it is not the page's.
 };
 
 /// `type` is the answer's Content-Type. The page may be cut off anywhere.
 page_head read_page_head(std::string_view page, std::string_view type);
 
-/// Returns true if the head ends within these first bytes of a page.
+/// Returns true if a head with a title ends within these first bytes of a page.
 bool has_whole_head(std::string_view page);
 
 } // namespace parley::core

@@ -191,6 +191,15 @@ class Previews(App):
                     self.site.add(b"\x89PNG", content_length="99")):
             self.assertNotIn("picture_url", self.preview_of(self.site.add(with_picture(url))))
 
+    def test_the_second_picture_serves_if_the_first_does_not_and_both_heed_the_base(self) -> None:
+        other = self.enterContext(Site())
+        large, small = (other.add(x).rpartition("/")[2]
+                        for x in (LARGEST_PICTURE + b"p", b"\x89PNG small"))
+        page = with_picture(large) + (
+            f"<base href={other.url}/><meta name=twitter:image content={small}>").encode()
+        url = self.preview_of(self.site.add(page))["picture_url"]
+        self.assertEqual(self.node.ask("GET", url, None, self.bob.token).bytes, b"\x89PNG small")
+
     def test_errors_and_other_files_are_tried_once(self) -> None:
         self.assertEqual(self.result_of(self.site.add(status=503)), "failed")
         self.assertEqual(self.result_of(self.site.add(content_type="application/zip")), "empty")

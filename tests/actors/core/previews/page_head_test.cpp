@@ -30,6 +30,24 @@ BOOST_AUTO_TEST_CASE(only_the_head_counts) {
     BOOST_TEST(title_of("<title>a</title>" + end + "<meta name=og:title content=b>") == "a");
 }
 
+BOOST_AUTO_TEST_CASE(the_body_counts_if_the_head_has_no_title) {
+  std::string page = "<head></head><body><svg><title>icon</title></svg><title>a</title>";
+  BOOST_TEST(title_of(page) == "a");
+  BOOST_TEST(!core::has_whole_head(page));
+}
+
+BOOST_AUTO_TEST_CASE(the_labels_of_browsers_name_charsets) {
+  auto in = [](const std::string& label, const std::string& bytes) {
+    return title_of("<title>" + bytes + "</title>", "text/html; charset=" + label);
+  };
+  BOOST_TEST(in("Windows-31J", "\x93\xfa") == "日");
+  BOOST_TEST(in("ks_c_5601-1987", "\x81\x41") == "갂");
+  BOOST_TEST(in("tis-620", "\xa1") == "ก");
+  BOOST_TEST(in("cp1251", "\xc2") == "В");
+  BOOST_TEST(in("iso8859-2", "\xb3") == "ł");
+  BOOST_TEST(in("big5", "\xa4\xa4") == "中");
+}
+
 BOOST_AUTO_TEST_CASE(comments_scripts_and_values_hide_their_tags) {
   for (std::string before : {"<!-- > </head> -->", "<script>'<title>x</title><body>'</SCRIPT>",
                              "<link title='</head>'>", "<!-->", "1 < 2"}) {
