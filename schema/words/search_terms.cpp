@@ -122,7 +122,14 @@ bool has_accents(UChar32 base) {
   return script == USCRIPT_LATIN || script == USCRIPT_GREEK || script == USCRIPT_CYRILLIC;
 }
 
-std::u32string without_accents(const std::u32string& x) {
+/// Arabic and Hebrew are written with or without their vowel marks, and Arabic's hamza is one.
+bool has_optional_marks(UChar32 base) {
+  UErrorCode code = U_ZERO_ERROR;
+  auto script = uscript_getScript(base, &code);
+  return script == USCRIPT_ARABIC || script == USCRIPT_HEBREW || has_accents(base);
+}
+
+std::u32string without_marks(const std::u32string& x, bool (*drops_marks_of)(UChar32)) {
   if (std::all_of(x.begin(), x.end(), [](char32_t letter) { return letter < 0x80; }))
     return x;
   UErrorCode code = U_ZERO_ERROR;
@@ -139,7 +146,7 @@ std::u32string without_accents(const std::u32string& x) {
     auto letter = letters.char32At(at);
     auto is_mark = (U_GET_GC_MASK(letter) & U_GC_MN_MASK) != 0;
     if (!is_mark)
-      accented = has_accents(letter);
+      accented = drops_marks_of(letter);
     if (!is_mark || !accented)
       plain.append(static_cast<UChar32>(without_stroke(static_cast<char32_t>(letter))));
   }
@@ -152,6 +159,16 @@ std::u32string without_accents(const std::u32string& x) {
   return result;
 }
 
+/// DO NOT CHANGE: it is on disk, in the directories and in the search index of earlier releases.
+std::u32string without_accents(const std::u32string& x) {
+  return without_marks(x, has_accents);
+}
+
+/// Returns the form in which search compares words.
+std::u32string plain_form(const std::u32string& x) {
+  return without_marks(x, has_optional_marks);
+}
+
 std::string word_of(const std::u32string& letters) {
   return utf8(std::u32string_view{letters}.substr(0, longest_word));
 }
@@ -161,7 +178,7 @@ std::optional<search_term> term_at(const run& x, size_t at) {
   if (!x.unspaced || x.letters.size() == 1) {
     if (at != 0)
       return std::nullopt;
-    search_term result{word_of(without_accents(x.letters)), word_of(x.letters)};
+    search_term result{word_of(plain_form(x.letters)), word_of(x.letters)};
     if (result.plain == result.accented)
       result.accented.clear();
     return result;
@@ -179,12 +196,12 @@ std::string prefix_term(std::u32string_view letters) {
 }
 
 /// Returns the terms of the beginnings of a run.
-std::vector<std::string> prefix_terms(const run& x) {
+std::vector<std::string> prefix_terms(const run& x, decltype(plain_form)& form = plain_form) {
   std::vector<std::string> result;
   if (x.unspaced)
     for (auto& letter : x.letters)
       result.push_back(prefix_term({&letter, 1}));
-  else if (auto plain = without_accents(x.letters); plain.size() >= limits::prefix_letters)
+  else if (auto plain = form(x.letters); plain.size() >= limits::prefix_letters)
     result.push_back(prefix_term(plain.substr(0, limits::prefix_letters)));
   return result;
 }
@@ -246,9 +263,13 @@ std::vector<std::string> terms_of(std::string_view text, size_t most, bool prefi
     add(x.plain);
     add(x.accented);
   }
-  if (prefixes)
-    for (auto& x : runs)
-      std::ranges::for_each(prefix_terms(x), add);
+  if (!prefixes)
+    return result;
+  for (auto& x : runs) {
+    std::ranges::for_each(prefix_terms(x), add);
+    if (!x.unspaced) // Earlier releases stored this one, which an erasure must find.
+      std::ranges::for_each(prefix_terms(x, without_accents), add);
+  }
   return result;
 }
 
@@ -277,15 +298,16 @@ uint64_t number_of_term(std::string_view term) {
   return digest_of({}, term);
 }
 
-/// Messages from before --search-prefixes are found by the whole word, which is the other form. A
-/// beginning that is too short for a term is only compared, unless it is all there is.
+/// The other form finds messages from before --search-prefixes by the whole word, or Arabic ones of
+/// earlier releases by their marked beginning. A beginning that is too short for a term is only
+/// compared, unless it is all there is.
 search_query::search_query(std::string_view text, bool prefix) {
   auto runs = runs_of(text);
   for (auto& x : runs)
     if (x.unspaced)
       unspaced_.push_back(utf8(x.letters));
     else
-      words_.push_back(word_of(without_accents(x.letters)));
+      words_.push_back(word_of(plain_form(x.letters)));
   if (!prefix || runs.empty() || (runs.back().unspaced && runs.back().letters.size() > 1)) {
     terms_ = words_of(runs, limits::search_terms);
     return;
@@ -294,8 +316,12 @@ search_query::search_query(std::string_view text, bool prefix) {
   runs.pop_back();
   terms_ = words_of(runs, limits::search_terms - 1);
   auto whole = *term_at(last, 0);
-  if (auto beginnings = prefix_terms(last); !beginnings.empty())
-    terms_.push_back({beginnings.front(), whole.plain});
+  auto beginnings = prefix_terms(last);
+  auto older = prefix_terms(last, without_accents);
+  if (!beginnings.empty())
+    terms_.push_back({beginnings.front(), older != beginnings && !older.empty()
+                                            ? older.front()
+                                            : word_of(without_accents(last.letters))});
   else if (terms_.empty())
     terms_.push_back(whole);
   if (!last.unspaced) {
@@ -311,7 +337,7 @@ bool search_query::matches(std::string_view text) const {
     if (x.unspaced)
       unspaced.push_back(utf8(x.letters));
     else
-      words.insert(word_of(without_accents(x.letters)));
+      words.insert(word_of(plain_form(x.letters)));
   auto stands = [&unspaced](const std::string& wanted) {
     return std::any_of(unspaced.begin(), unspaced.end(), [&wanted](const std::string& x) {
       return x.find(wanted) != std::string::npos;

@@ -2,6 +2,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(search_terms_test)
@@ -44,6 +45,20 @@ BOOST_AUTO_TEST_CASE(accents_do_not_matter) {
   BOOST_TEST(finds("αθηνας", "ΑΘΗΝΆΣ"));
   BOOST_TEST(finds("lodz", "Łódź"));
   BOOST_TEST(!finds("कम", "किम")); // A vowel, and no accent.
+}
+
+BOOST_AUTO_TEST_CASE(optional_vowel_marks_do_not_matter) {
+  BOOST_TEST(finds("اين", "أين"));
+  BOOST_TEST(finds("شكرا", "شكرًا"));
+  BOOST_TEST(finds("שָׁלוֹם", "שלום"));
+  BOOST_TEST(terms("أين") == "اين|أين");
+}
+
+BOOST_AUTO_TEST_CASE(marked_beginnings_of_earlier_releases_are_found_and_erased) {
+  BOOST_TEST(std::ranges::count(terms_of("أينما", 256, true), "^أين") == 1);
+  search_query beginning{"أين", true};
+  BOOST_TEST(beginning.terms()[0].plain == "^اين");
+  BOOST_TEST(beginning.terms()[0].accented == "^أين");
 }
 
 BOOST_AUTO_TEST_CASE(a_word_is_looked_up_in_both_forms) {

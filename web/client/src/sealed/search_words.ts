@@ -7,8 +7,8 @@ const scripts = (...names: string[]) => `[${names.map(name => `\\p{Script=${name
 const ofAnyScript = new RegExp(`(?!\\p{Nd})${scripts("Common", "Inherited")}`, "u");
 const withoutSpaces = new RegExp(
   scripts("Han", "Hiragana", "Katakana", "Hangul", "Bopomofo", "Thai", "Lao", "Khmer", "Myanmar"), "u");
-/** In other scripts the marks are vowels. */
-const accented = new RegExp(`(${scripts("Latin", "Greek", "Cyrillic")})\\p{Mn}+`, "gu");
+/** In other scripts the marks are vowels that are always written. */
+const accented = new RegExp(`(${scripts("Latin", "Greek", "Cyrillic", "Arabic", "Hebrew")})\\p{Mn}+`, "gu");
 /** Unicode does not take these letters apart. */
 const withoutStroke: Record<string, string> = { ø: "o", ł: "l", đ: "d", ħ: "h" };
 
