@@ -116,10 +116,10 @@ void for_each_word(std::string_view text, F f) {
 } // namespace
 
 std::vector<std::string_view> entries_of(std::string_view lines) {
-  constexpr std::string_view blanks = " \t\r";
+  constexpr std::string_view blanks = " \t";
   std::vector<std::string_view> result;
   while (!lines.empty()) {
-    auto line = lines.substr(0, lines.find('\n'));
+    auto line = lines.substr(0, lines.find_first_of("\r\n"));
     lines.remove_prefix(std::min(line.size() + 1, lines.size()));
     if (auto first = line.find_first_not_of(blanks); first != std::string_view::npos)
       result.push_back(line.substr(first, line.find_last_not_of(blanks) + 1 - first));

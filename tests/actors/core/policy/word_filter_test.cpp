@@ -29,6 +29,10 @@ BOOST_AUTO_TEST_CASE(only_whole_words_match) {
   BOOST_TEST(masked_by("ass", "déjà assé classé") == "déjà assé classé");
 }
 
+BOOST_AUTO_TEST_CASE(every_kind_of_line_end_separates_entries) {
+  BOOST_TEST(masked_by("a\rb\r\nc\nd\r", "d c b a") == "* * * *");
+}
+
 BOOST_AUTO_TEST_CASE(case_accents_and_invisible_characters_hide_no_word) {
   for (auto text :
        {"DARN", "dárn", "da\u0301rn", "d\u200ba\u00adrn", "darn\u0301", "ｄａｒｎ", "𝐝𝐚𝐫𝐧"})
