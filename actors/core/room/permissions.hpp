@@ -25,6 +25,10 @@ inline constexpr permission_set speaking_permissions =
 inline constexpr permission_set lasting_permissions =
   set_of(permission::recall_own, permission::leave, permission::see_members);
 
+/// A backend keeps these in a dissolved room, so that it can remove personal data.
+inline constexpr permission_set cleanup_permissions =
+  set_of(permission::recall_others, permission::remove);
+
 /// Both users of a direct chat have these.
 inline constexpr permission_set direct_permissions =
   writing_permissions

@@ -93,7 +93,7 @@ bool room_state::outranks(const origin& who, user_id whom) const {
 permission_set room_state::can(const record::member& x) const {
   auto result = standing_of(x).can;
   if (conversation->dissolved)
-    return result & lasting_permissions;
+    return (result & lasting_permissions) | set_of(permission::leave);
   auto is_quiet = conversation->quiet && (result & set_of(permission::write_in_quiet)) == 0;
   return is_quiet || x.muted_until > now.trusted() ? result & ~speaking_permissions : result;
 }
@@ -111,7 +111,7 @@ complaint room_state::allows(const origin& who, permission_set all) const {
   auto writes = (all & writing_permissions) != 0;
   auto is_over = conversation->dissolved && (all & ~lasting_permissions) != 0;
   if (!writes && is_managed_by(who))
-    return is_over ? ec::dissolved : ec::none;
+    return is_over && (all & ~cleanup_permissions) != 0 ? ec::dissolved : ec::none;
   auto member =
     all == set_of(permission::recall_own) ? members.find(who.user) : participant(who.user);
   if (member == nullptr && !(writes && who.is_service()))

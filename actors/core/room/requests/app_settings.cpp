@@ -9,15 +9,6 @@ namespace parley::core {
 
 namespace {
 
-/// Refuses the request if not.
-bool is_of_backend(const room_state& room, room_log& log, const waiting_request& x) {
-  if (!room.is_managed_by(*x.from))
-    log.refuse(x, refusals::only_backends_describe());
-  else if (room.conversation->dissolved)
-    log.refuse(x, ec::dissolved);
-  return room.is_managed_by(*x.from) && !room.conversation->dissolved;
-}
-
 void answer_unchanged(const room_state& room, room_log& log, const waiting_request& x) {
   log.answer(x, wire::change{room.id, room.head, false});
 }
@@ -66,9 +57,11 @@ complaint check_app_role(const room_type* type, std::string_view role) {
 
 void change_app_setting(room_state& room, room_log& log, const waiting_request& x,
                         const wire::change_room& body) {
-  if (!is_of_backend(room, log, x))
-    return;
+  if (!room.is_managed_by(*x.from))
+    return log.refuse(x, refusals::only_backends_describe());
   auto& now = *room.conversation;
+  if (now.dissolved && body.what != wire::room_change::data)
+    return log.refuse(x, ec::dissolved);
   if (body.what == wire::room_change::tags)
     set_tags(room, log, x, body.tags);
   else if (body.what == wire::room_change::sealable)
@@ -88,8 +81,8 @@ void change_app_setting(room_state& room, room_log& log, const waiting_request& 
 
 void change_member_data(room_state& room, room_log& log, const waiting_request& x,
                         const wire::change_members& body) {
-  if (!is_of_backend(room, log, x))
-    return;
+  if (!room.is_managed_by(*x.from))
+    return log.refuse(x, refusals::only_backends_describe());
   if (body.members.size() > limits::members_with_data) // They share one append.
     return log.refuse(x, ec::too_large,
                       "the data of at most " + std::to_string(limits::members_with_data)

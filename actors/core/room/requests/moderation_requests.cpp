@@ -61,7 +61,9 @@ bool moderation_requests::know_strangers(const waiting_request& x,
 }
 
 void moderation_requests::decide(const waiting_request& x, const wire::change_members& body) {
-  if (auto code = room_.allows(*x.from, permission_for(body.what)); code != ec::none)
+  auto is_cleanup = body.what == wire::member_change::data && room_.is_managed_by(*x.from);
+  if (auto code = is_cleanup ? ec::none : room_.allows(*x.from, permission_for(body.what));
+      code != ec::none)
     return log_.refuse(x, code);
   people who;
   std::string_view culprit;
