@@ -13,6 +13,7 @@
 #include "actors/core/session/address_limits.hpp"
 #include "actors/core/session/key_ring.hpp"
 #include "actors/core/session/session_commons.hpp"
+#include "actors/core/telemetry/http_meters.hpp"
 #include "actors/core/telemetry/preview_meters.hpp"
 #include "actors/core/telemetry/push_meters.hpp"
 #include "actors/core/telemetry/tracer.hpp"
@@ -245,6 +246,8 @@ struct directory : core::session_commons {
   /// Fetches link previews. Null: the node makes none.
   std::shared_ptr<preview_client> previews;
   parley::preview_meters preview_meters{};
+
+  parley::http_meters http_meters;
 
   /// How many devices of a kind, and for how long.
   login_rules logins;

@@ -97,6 +97,28 @@ void gather_meters(const meters& from, gathering& out) {
   out.put(std::move(stages));
 }
 
+void gather_http(const http_figures& routes, gathering& out) {
+  auto answers = family(
+    "parley_http_requests_total",
+    "HTTP requests of clients that were answered, by route and status. Absent before the first.",
+    MetricType::Counter);
+  for (auto& [route, x] : routes)
+    for (auto [status, count] : x.by_status)
+      add(answers, static_cast<double>(count),
+          {{"route", std::string{route}}, {"status", std::to_string(status)}});
+  out.put(std::move(answers));
+  auto times = family("parley_http_request_duration_seconds",
+                      "The time from a complete HTTP request to the head of its answer, by route. "
+                      "Absent before the first.",
+                      MetricType::Histogram);
+  for (auto& [route, x] : routes) {
+    auto& added = times.metric.emplace_back();
+    added.label = {{"route", std::string{route}}};
+    added.histogram = in_seconds(x.took);
+  }
+  out.put(std::move(times));
+}
+
 void gather_state(const directory& dir, gathering& out) {
   auto number = [](const auto& x) { return static_cast<double>(x); };
   double rooms = 0;
@@ -368,6 +390,8 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   result.gauge("parley_ready", "Whether the node may get clients: 1 if /readyz answers 200.",
                ready ? 1 : 0);
   gather_meters(dir.meters, result);
+  if (auto routes = dir.http_meters.read(); !routes.empty())
+    gather_http(routes, result);
   gather_state(dir, result);
   gather_files(dir.file_board.found(), result);
   gather_webhooks(dir.webhook_meters.read(), result);

@@ -21,6 +21,9 @@ namespace {
 
 constexpr std::string_view tls_handshake = "\x16\x03";
 
+/// An HTTP answer that takes this long is logged.
+constexpr std::chrono::seconds slow_http_answer{1};
+
 } // namespace
 
 void session_state::start(caf::io::connection_handle connection, directory_ptr directory,
@@ -103,6 +106,7 @@ void session_state::receive(std::string_view bytes) {
 /// Takes what the web connection has to say to the core, and back, until neither has anything.
 void session_state::serve_web(bool goes_on, std::vector<char> frames) {
   do {
+    report_http_answers(); // Before another request logs in, or a proxy names another client.
     if (web_->changed_client())
       come_from(web_->client());
     if (auto advice = web_->take_advice(); !advice.empty())
@@ -114,6 +118,7 @@ void session_state::serve_web(bool goes_on, std::vector<char> frames) {
     frames.clear();
     goes_on = goes_on && web_->go_on(now(), frames, *unsent_);
   } while (goes_on && !frames.empty());
+  report_http_answers();
   flush();
   if (!goes_on)
     return close_soon(ec::none);
@@ -121,6 +126,28 @@ void session_state::serve_web(bool goes_on, std::vector<char> frames) {
     read(reads_);
   if (web_->is_waiting())
     go_on_soon();
+}
+
+void session_state::report_http_answers() {
+  auto& answered = web_->answered();
+  for (auto& x : answered) {
+    dir_->http_meters.add(x);
+    auto has_failed = x.status >= 400;
+    if (!has_failed && (x.may_wait || x.took < slow_http_answer))
+      continue;
+    auto tenant = x.is_logged_in ? std::string_view{core->who().tenant} : "";
+    auto ms = x.took / std::chrono::milliseconds{1};
+    if (has_failed)
+      log::info("event=http-failed route={} status={} code={} ms={} tenant={} request={}/{}",
+                x.route, x.status, x.code == ec::none ? "" : name_of(x.code), ms, tenant, id_.value,
+                x.request);
+    else
+      log::info("event=http-slow route={} status={} ms={} tenant={} request={}/{}", x.route,
+                x.status, ms, tenant, id_.value, x.request);
+  }
+  answered.clear();
+  if (!web_->answers_requests())
+    answered.shrink_to_fit();
 }
 
 /// A client that reads fast is not kept waiting, and one that does not costs little.
@@ -218,6 +245,7 @@ void session_state::say_why(ec why) {
     return;
   if (std::vector<char> unasked; web_->finish())
     web_->go_on(now(), unasked, *unsent_);
+  report_http_answers();
   web_->close(why, *unsent_);
   self->flush(connection_);
 }

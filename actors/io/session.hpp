@@ -77,6 +77,7 @@ struct session_state : parcel_sink, core::session_host {
 private:
   void hand_to_screener(actions& what);
   void serve_web(bool goes_on, std::vector<char> frames);
+  void report_http_answers();
   void follow_answers();
   void go_on_soon();
   void come_from(const std::string& address);

@@ -356,6 +356,7 @@ void http_call::refuse(const wire::error& why, const nlohmann::json& more) {
 /// Who is not in a conversation does not learn whether there is one.
 void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::json& more) {
   auto code = why.code == ec::not_member ? ec::unknown_conversation : why.code;
+  refusal_ = code;
   std::string_view text = code == why.code ? why.text : text_of(code);
   if (code == ec::retry && way().takes_idempotency_key())
     text = "outcome unknown: retry with the same Idempotency-Key";

@@ -76,6 +76,15 @@ public:
     return broken_;
   }
 
+  bool is_logged_in() const noexcept {
+    return by_.self != user_id{};
+  }
+
+  /// Returns the code of the answer, if that is a refusal.
+  ec refusal() const noexcept {
+    return refusal_;
+  }
+
   /// The session ended before it had answered.
   void give_up(ec why);
 
@@ -202,6 +211,7 @@ private:
   file_links links_;
   std::vector<std::pair<std::string_view, std::string>> fields_;
   std::optional<http_answer> answer_;
+  ec refusal_ = ec::none;
   bool answered_ = false;
   bool compresses_ = false;
 

@@ -15,9 +15,10 @@ constexpr std::string_view stream_path = "/v1/stream";
 
 } // namespace
 
-http_service::http_service(const web_rules& rules, std::string peer, std::string session, time now)
-    : rules_(rules), peer_(std::move(peer)), client_(peer_), session_(std::move(session)),
-      asked_at_(now) {
+http_service::http_service(const web_rules& rules, std::string peer, std::string session, time now,
+                           std::vector<http_outcome>& answered)
+    : rules_(rules), answered_(answered), peer_(std::move(peer)), client_(peer_),
+      session_(std::move(session)), asked_at_(now) {
   // nop
 }
 
@@ -35,6 +36,7 @@ bool http_service::is_late(time now, time heard_at) const {
 }
 
 bool http_service::go_on(time now, std::vector<char>& out) {
+  now_ = now;
   for (;;) {
     if (call_ && !work(out))
       return false;
@@ -57,6 +59,7 @@ http_service::progress http_service::begin(std::vector<char>& out) {
   auto header = requests_.header();
   head_only_ = header != nullptr && header->method == "HEAD";
   origin_.clear();
+  route_ = {};
   if (header == nullptr)
     return wait_or_refuse(out);
   goes_on_ = header->goes_on;
@@ -73,6 +76,7 @@ http_service::progress http_service::begin(std::vector<char>& out) {
       return wait_or_refuse(out);
     return show_methods(*whole, to, out) ? progress::made : progress::ended;
   }
+  route_ = to.way->name;
   auto in_parts = to.way->body == "*";
   if (header->lists("expect", "100-continue") && !std::exchange(continued_, true)) {
     constexpr std::string_view go = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -84,6 +88,7 @@ http_service::progress http_service::begin(std::vector<char>& out) {
   if (!request)
     return wait_or_refuse(out);
   continued_ = false;
+  called_at_ = now_;
   call_ = std::make_unique<http_call>(*request, std::move(to), node_, rules_, session_);
   call_->set_advice(rules_.advise_on_proxy(*request, peer_));
   if (in_parts)
@@ -173,7 +178,21 @@ bool http_service::answer(http_answer x, std::vector<char>& out) {
     x.drop_body();
   goes_on_ = goes_on_ && !ends_;
   x.append_to(out, goes_on_);
+  answered_.push_back(outcome_of(x.status));
   return goes_on_;
+}
+
+http_outcome http_service::outcome_of(unsigned status) const {
+  if (!call_)
+    return {route_.empty() ? "none" : route_, status};
+  auto& way = call_->way();
+  return {route_,
+          status,
+          now_ - called_at_,
+          node_.number(),
+          call_->refusal(),
+          call_->is_logged_in(),
+          way.body == "*" || way.member == "pull"};
 }
 
 /// False if the connection ends.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/telemetry/http_meters.hpp"
 #include "actors/core/web/http_call.hpp"
 #include "actors/core/web/http_reader.hpp"
 #include "actors/core/web/inner_client.hpp"
@@ -24,8 +25,10 @@ class http_service {
 public:
   using time = std::chrono::microseconds;
 
-  /// `peer`: who is at the other end of the socket; `session`: how the log calls it.
-  http_service(const web_rules& rules, std::string peer, std::string session, time now);
+  /// `peer`: who is at the other end of the socket; `session`: how the log calls it. The outcome
+  /// of each answer is appended to `answered`.
+  http_service(const web_rules& rules, std::string peer, std::string session, time now,
+               std::vector<http_outcome>& answered);
 
   void feed(std::string_view arrived, time now) {
     if (!requests_.waits())
@@ -99,10 +102,12 @@ private:
   bool admits(const http_request& x, std::vector<char>& out);
   bool refuse(unsigned status, ec code, std::string_view text, std::vector<char>& out);
   bool answer(http_answer x, std::vector<char>& out);
+  http_outcome outcome_of(unsigned status) const;
   bool work(std::vector<char>& out);
   bool show_methods(const http_request& x, const destination& to, std::vector<char>& out);
 
   const web_rules& rules_;
+  std::vector<http_outcome>& answered_;
   std::string peer_;
   std::string client_;
   std::string session_;
@@ -118,6 +123,9 @@ private:
   bool unread_ = false;    ///< The next request waits until the client has read more.
   bool continued_ = false; ///< The client was told to send the body.
   time asked_at_;          ///< Since when a request is not whole.
+  time called_at_{};       ///< When `call_` began.
+  time now_{};
+  std::string_view route_; ///< Of this request; empty if it has none.
   std::string advice_;
   bool changed_client_ = false;
 };

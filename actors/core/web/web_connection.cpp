@@ -16,6 +16,8 @@ namespace {
 constexpr std::array<std::pair<std::string_view, websocket_kind>, 2> subprotocols{
   {{"parley.capnp.1", websocket_kind::binary}, {"parley.json.1", websocket_kind::text}}};
 
+constexpr std::string_view stream_route = "stream";
+
 /// Of a goodbye: docs/reference/errors.md has the numbers of errors.
 constexpr uint16_t first_own_code = 4000;
 
@@ -61,7 +63,8 @@ std::optional<http_answer> refuse_stream(const http_request& x) {
 web_connection::web_connection(const web_rules& rules, web_commons& shared, std::string peer,
                                std::string session, time now)
     : rules_(rules), shared_(shared), client_(peer),
-      requests_(std::make_unique<http_service>(rules, std::move(peer), std::move(session), now)),
+      requests_(
+        std::make_unique<http_service>(rules, std::move(peer), std::move(session), now, answered_)),
       heard_at_(now), told_at_(now), pinged_at_(now) {
   // nop
 }
@@ -114,6 +117,7 @@ bool web_connection::begin_stream(const http_request& x, std::vector<char>& out)
     if (x.method == "HEAD")
       refusal->drop_body();
     refusal->append_to(out, x.goes_on);
+    answered_.push_back({stream_route, refusal->status});
     return false;
   }
   http_answer begins{101,
@@ -130,6 +134,7 @@ bool web_connection::begin_stream(const http_request& x, std::vector<char>& out)
   if (compresses)
     begins.fields.emplace_back("Sec-WebSocket-Extensions", deflate_terms);
   begins.append_to(out, true);
+  answered_.push_back({stream_route, begins.status});
   stream_.emplace(shared_.parsers, kind);
   if (kind == websocket_kind::text) // The node may say goodbye before the client has spoken.
     json_ = std::make_unique<json_stream>(shared_.pushes, compresses);

@@ -34,6 +34,9 @@ public:
   web_connection(const web_rules& rules, web_commons& shared, std::string peer, std::string session,
                  time now);
 
+  web_connection(const web_connection&) = delete; // `requests_` refers to a member.
+  web_connection& operator=(const web_connection&) = delete;
+
   /// Whether a connection that begins so is one of these. A frame begins with less.
   static bool begins_with(char first) noexcept {
     return first >= 'A' && first <= 'Z';
@@ -100,6 +103,11 @@ public:
     return std::exchange(advice_, {});
   }
 
+  /// Returns the outcomes of the HTTP answers so far. The caller clears them.
+  std::vector<http_outcome>& answered() noexcept {
+    return answered_;
+  }
+
 private:
   bool serve(time now, std::vector<char>& frames, std::vector<char>& out);
   bool begin_stream(const http_request& x, std::vector<char>& out);
@@ -116,6 +124,7 @@ private:
   const web_rules& rules_;
   web_commons& shared_;
   std::string client_;
+  std::vector<http_outcome> answered_;
   std::unique_ptr<http_service> requests_; ///< Until a stream begins.
   std::optional<websocket> stream_;
   std::unique_ptr<json_stream> json_;     ///< If the stream has texts.
