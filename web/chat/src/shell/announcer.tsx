@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
 import { isMuted, type Conversation, type ConversationInfo, type Said } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
@@ -27,7 +27,8 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
   const { chat, people: { nameOf } } = session;
   const [lines, setLines] = useState<{ text: string; expires?: number }[]>([]);
   const shown = useUnexpired(lines);
-  useLayoutEffect(() => chat.on("message", message => {
+  const announced = useRef<unknown>();
+  useLayoutEffect(() => chat.on("message", async message => {
     const { sender, seq, expires } = message;
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
@@ -37,6 +38,8 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
       return;
     if (surface.layout === "chat" ? conversation !== open : surface.layout === "list") // Another element has it.
       return;
+    const profile = session.people.profile(sender) ?? session.people.reloadProfile(sender);
+    await (announced.current = Promise.allSettled([announced.current, profile]).then(() => {})); // In their order.
     const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
     const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");
     setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
