@@ -1150,6 +1150,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The name of the tenant: up to 128 bytes.
     suspended @1 :Bool;
     # The tenant's users and bound keys are disconnected, and cannot log in.
+    deleteAfterDays @2 :UInt32 $optional;
+    # Suspends the tenant, and deletes it so many days from now. A request without it cancels that.
   }
 
   struct AddOutsiders {
@@ -2537,6 +2539,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The number of conversations that a deletion has reached so far.
     deletedUsers @4 :UInt64 $optional;
     # The number of users whom a deletion has reached so far. They follow the conversations.
+    deleteAt @5 :Int64 $optional;
+    # When its scheduled deletion begins, in microseconds since 1970.
   }
 
   struct TenantsPage {

@@ -1078,6 +1078,8 @@ struct Tenant {
   # The last entry of the index that this stage has ordered.
   deletedConversations @6 :UInt64;
   deletedUsers @7 :UInt64;
+  deleteAt @8 :Int64;
+  # When a suspended tenant's deletion begins; 0: never.
 
   enum Stage {
     none @0;

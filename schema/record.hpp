@@ -121,6 +121,9 @@ inline constexpr uint16_t format_with_list_index = 13;
 /// events.
 inline constexpr uint16_t format_with_timelines = 13;
 
+/// Nodes that cannot read this one ignore a tenant's scheduled deletion.
+inline constexpr uint16_t format_with_scheduled_deletion = 13;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -961,6 +964,7 @@ struct tenant {
   user_id after{};        ///< The last entry of the index that this stage has ordered.
   uint64_t deleted_conversations = 0;
   uint64_t deleted_users = 0;
+  time_us delete_at = 0; ///< When a suspended tenant's deletion begins; 0: never.
 };
 
 struct tenant_order {

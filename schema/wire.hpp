@@ -1340,6 +1340,7 @@ struct quiet_hours {
 struct put_tenant {
   std::string_view tenant;
   bool suspended = false;
+  uint32_t delete_after_days = 0;
 };
 
 struct get_tenant {
@@ -2193,6 +2194,7 @@ struct tenant {
   tenant_state state = tenant_state::active;
   uint64_t deleted_conversations = 0;
   uint64_t deleted_users = 0;
+  time_us delete_at = 0;
 };
 
 struct tenants_page {

@@ -26,6 +26,12 @@ inline constexpr auto tenant_suspension_waits = 3s;
 /// A deletion begins so much later, when no node remembers a login of the tenant either.
 inline constexpr auto tenant_deletion_waits = 7s;
 
+/// The days after which a scheduled deletion may begin.
+inline constexpr unsigned tenant_deletion_days = 3650;
+
+/// A scheduled deletion begins no sooner after a takeover, which may have undone its cancellation.
+inline constexpr auto tenant_deletion_after_takeover = 24h;
+
 /// A suspension or a deletion orders so many users or conversations at a time.
 inline constexpr size_t tenant_job_page = 64;
 

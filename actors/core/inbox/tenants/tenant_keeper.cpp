@@ -53,8 +53,18 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_tenant& bod
   when_known([this, x, body] {
     if (is_deleting())
       return io_.refuse(x, is_being_deleted);
+    if (body.delete_after_days > limits::tenant_deletion_days)
+      return io_.refuse(x, {ec::malformed, "'delete_after_days' must be at most "
+                                             + std::to_string(limits::tenant_deletion_days)});
+    std::chrono::microseconds delay = std::chrono::days{body.delete_after_days};
+    auto is_scheduled = delay.count() != 0;
+    if (is_scheduled && state_.format < record::format_with_scheduled_deletion)
+      return io_.refuse(x, {ec::unsupported, "'delete_after_days' needs 0.5.0 on all nodes"});
     made(body.tenant);
-    change_state(x, body.suspended ? wire::tenant_state::suspended : wire::tenant_state::active);
+    change_state(x,
+                 body.suspended || is_scheduled ? wire::tenant_state::suspended
+                                                : wire::tenant_state::active,
+                 is_scheduled ? state_.now.trusted() + delay.count() : 0);
   });
 }
 
@@ -70,21 +80,30 @@ void tenant_keeper::decide(const waiting_request& x, const wire::delete_tenant&)
   });
 }
 
-void tenant_keeper::change_state(const waiting_request& x, wire::tenant_state to) {
+void tenant_keeper::enter(wire::tenant_state to) {
   auto& row = *own_->row;
+  row.state = to;
+  std::chrono::microseconds waits =
+    is_deleting() ? limits::tenant_deletion_waits : limits::tenant_suspension_waits;
+  ++own_->changes;
+  row.stage =
+    to == wire::tenant_state::active ? record::tenant_stage::none : record::tenant_stage::shut_out;
+  row.not_before = state_.now.trusted() + waits.count();
+  row.after = {};
+  row.delete_at = 0;
+}
+
+void tenant_keeper::change_state(const waiting_request& x, wire::tenant_state to,
+                                 time_us delete_at) {
+  auto& row = *own_->row;
+  auto has_new_job = row.state != to || (row.delete_at == 0 && delete_at != 0);
+  if (row.state != to)
+    enter(to);
+  row.delete_at = delete_at;
   std::vector<record::outbox> reminder;
-  if (std::exchange(row.state, to) != to) {
-    std::chrono::microseconds waits =
-      is_deleting() ? limits::tenant_deletion_waits : limits::tenant_suspension_waits;
-    auto has_job = to != wire::tenant_state::active;
-    ++own_->changes;
-    row.stage = has_job ? record::tenant_stage::shut_out : record::tenant_stage::none;
-    row.not_before = state_.now.trusted() + waits.count();
-    row.after = {};
-    if (has_job) {
-      reminder.emplace_back().order = {record::tenant_order::verb::go_on, row.name};
-      reminder.back().ordered = {state_.id};
-    }
+  if (has_new_job && to != wire::tenant_state::active) {
+    reminder.emplace_back().order = {record::tenant_order::verb::go_on, row.name};
+    reminder.back().ordered = {state_.id};
   }
   effect change;
   change.put(keys::tenant(state_.id), record::encode(row));

@@ -19,7 +19,8 @@ namespace parley::core {
 ///
 /// Each stage walks the tenant's index, and orders a page at a time through the outbox. The row
 /// says how far it has come. Another outbox row wakes the inbox until the job is done, also after a
-/// crash. A deleted tenant leaves a tombstone, so that no login creates it again.
+/// crash, and until a scheduled deletion is due. A deleted tenant leaves a tombstone, so that no
+/// login creates it again.
 class tenant_keeper {
 public:
   tenant_keeper(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
@@ -54,12 +55,14 @@ private:
   void when_known(std::function<void()> then);
   record::tenant& made(std::string_view name);
   bool is_deleting() const noexcept;
-  void change_state(const waiting_request& x, wire::tenant_state to);
+  void enter(wire::tenant_state to);
+  void change_state(const waiting_request& x, wire::tenant_state to, time_us delete_at = 0);
   void put_words(const waiting_request& x, const wire::put_words& body);
   void expire_copies() const;
 
   // The job.
   void go_on();
+  void delete_if_due();
   void read_entries();
   void order(const std::vector<row>& entries);
   void end_stage();

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/tenants/tenant_keeper.hpp"
 #include "actors/core/timeline/spread_page.hpp"
+#include "schema/cluster_settings.hpp"
 #include "schema/limits/policy.hpp"
 
 #include <array>
@@ -32,6 +33,14 @@ bool is_reminder(const row& x) {
   return !order || order->order.what == record::tenant_order::verb::go_on;
 }
 
+bool may_delete(const settings_ptr& settings, time_us now) {
+  constexpr std::chrono::microseconds grace = limits::tenant_deletion_after_takeover;
+  if (!settings || settings->operations.restored_from == 0)
+    return true;
+  auto took_over = settings->operations.takeover.done;
+  return took_over != 0 && now >= took_over + grace.count();
+}
+
 } // namespace
 
 void tenant_keeper::tick() {
@@ -50,7 +59,10 @@ void tenant_keeper::go_on() {
     return;
   state_.use();
   own_->look_at = never;
-  if (!own_->row || own_->row->stage == record::tenant_stage::none)
+  auto is_idle = !own_->row || own_->row->stage == record::tenant_stage::none;
+  if (is_idle && own_->row && own_->row->delete_at != 0)
+    return delete_if_due();
+  if (is_idle)
     return io_.commit({}, [this, done = std::exchange(own_->reminders, {})] {
       for (auto& x : done)
         state_.out->tell_relay(shard_of(x.conversation), x);
@@ -61,6 +73,25 @@ void tenant_keeper::go_on() {
   step_with({{keys::outbox(same_bits<conversation_id>(state_.id))}}, [this](const rows& found) {
     std::ranges::all_of(found.results[0], is_reminder) ? read_entries()
                                                        : wait(limits::tenant_job_looks_every);
+  });
+}
+
+/// Leaves the reminders unconfirmed, so that the outbox relay keeps repeating them. A restored
+/// deployment waits for its takeover, because a copy is the way to get a deleted tenant back.
+void tenant_keeper::delete_if_due() {
+  auto is_due = [this] {
+    return own_->row && own_->row->delete_at != 0 && own_->row->delete_at <= state_.now.trusted();
+  };
+  if (!is_due())
+    return;
+  own_->is_working = true;
+  io_.learn_settings([this, is_due](ec code) {
+    own_->is_working =
+      code == ec::none && is_due() && may_delete(state_.settings, state_.now.trusted());
+    if (!own_->is_working)
+      return;
+    enter(wire::tenant_state::deleting);
+    write({}, [this] { expire_copies(); });
   });
 }
 

@@ -989,7 +989,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Creates, suspends or resumes a tenant. */
+  /** Creates, suspends or resumes a tenant, or schedules its deletion. */
   async putTenant(
     tenant: string, body: api.PutTenantBody, options?: CallOptions,
   ): Promise<api.Tenant> {

@@ -546,10 +546,12 @@ export type PutRosterBody = {
   directory?: string;
 };
 
-/** Creates, suspends or resumes a tenant. */
+/** Creates, suspends or resumes a tenant, or schedules its deletion. */
 export type PutTenantBody = {
   /** The tenant's users and bound keys are disconnected, and cannot log in. */
   suspended?: boolean;
+  /** Suspends the tenant, and deletes it so many days from now. A request without it cancels that. */
+  delete_after_days?: number;
 };
 
 /** Creates an account without a password, or changes the given fields. */

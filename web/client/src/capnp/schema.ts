@@ -853,13 +853,13 @@ export const ClientFrame_PutFile: Struct<ClientFrame_PutFile> =
   });
 
 export interface ClientFrame_PutTenant {
-  tenant: string; suspended: boolean;
+  tenant: string; suspended: boolean; delete_after_days: number;
 }
 export const ClientFrame_PutTenant: Struct<ClientFrame_PutTenant> =
   struct(1, 1, 0, () => [
-    ["tenant", "Text", 0], ["suspended", "Bool", 0],
+    ["tenant", "Text", 0], ["suspended", "Bool", 0], ["delete_after_days", "Uint32", 1],
   ], {
-    tenant: { required: true },
+    tenant: { required: true }, delete_after_days: { optional: true },
   });
 
 export interface ClientFrame_PutUser {
@@ -2547,13 +2547,14 @@ export const ServerFrame_Signal: Struct<ServerFrame_Signal> =
 
 export interface ServerFrame_Tenant {
   tenant: string; created: bigint; state: TenantState; deleted_conversations: bigint; deleted_users: bigint;
+  delete_at: bigint;
 }
 export const ServerFrame_Tenant: Struct<ServerFrame_Tenant> =
-  struct(4, 1, 0, () => [
+  struct(5, 1, 0, () => [
     ["tenant", "Text", 0], ["created", "BigInt64", 0], ["state", TenantState, 4],
-    ["deleted_conversations", "BigUint64", 2], ["deleted_users", "BigUint64", 3],
+    ["deleted_conversations", "BigUint64", 2], ["deleted_users", "BigUint64", 3], ["delete_at", "BigInt64", 4],
   ], {
-    deleted_conversations: { optional: true }, deleted_users: { optional: true },
+    deleted_conversations: { optional: true }, deleted_users: { optional: true }, delete_at: { optional: true },
   });
 
 export interface ServerFrame_TenantsPage {

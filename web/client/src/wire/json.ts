@@ -3399,6 +3399,8 @@ export type PutTenantRequest = {
   tenant: string;
   /** The tenant's users and bound keys are disconnected, and cannot log in. */
   suspended?: boolean;
+  /** Suspends the tenant, and deletes it so many days from now. A request without it cancels that. */
+  delete_after_days?: number;
 };
 
 /** Changes an account. If the account does not exist, it is first created, without a password or a device. */
@@ -5066,6 +5068,8 @@ export type Tenant = {
   deleted_conversations?: number;
   /** The number of users whom a deletion has reached so far. They follow the conversations. */
   deleted_users?: number;
+  /** When its scheduled deletion begins, in microseconds since 1970. */
+  delete_at?: Time;
 };
 
 /** The tenant that an event is about. */

@@ -3181,10 +3181,13 @@ class Routes(Transport):
         tenant: str,
         *,
         suspended: bool | None = None,
+        delete_after_days: int | None = None,
     ) -> models.Tenant:
-        """Creates, suspends or resumes a tenant.
+        """Creates, suspends or resumes a tenant, or schedules its deletion.
 
         :param suspended: The tenant's users and bound keys are disconnected, and cannot log in.
+        :param delete_after_days: Suspends the tenant, and deletes it so many days from now. A
+        request without it cancels that.
         :param tenant: The name of the tenant.
         """
         raw = self._call(Call(
@@ -3194,6 +3197,7 @@ class Routes(Transport):
             },
             body={
                 "suspended": suspended,
+                "delete_after_days": delete_after_days,
             },
         ))
         answer: models.Tenant = parse(models.Tenant, raw)
@@ -6760,10 +6764,13 @@ class AsyncRoutes(AsyncTransport):
         tenant: str,
         *,
         suspended: bool | None = None,
+        delete_after_days: int | None = None,
     ) -> models.Tenant:
-        """Creates, suspends or resumes a tenant.
+        """Creates, suspends or resumes a tenant, or schedules its deletion.
 
         :param suspended: The tenant's users and bound keys are disconnected, and cannot log in.
+        :param delete_after_days: Suspends the tenant, and deletes it so many days from now. A
+        request without it cancels that.
         :param tenant: The name of the tenant.
         """
         raw = await self._call(Call(
@@ -6773,6 +6780,7 @@ class AsyncRoutes(AsyncTransport):
             },
             body={
                 "suspended": suspended,
+                "delete_after_days": delete_after_days,
             },
         ))
         answer: models.Tenant = parse(models.Tenant, raw)

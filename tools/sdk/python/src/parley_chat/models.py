@@ -2677,10 +2677,13 @@ class PutRosterBody(Model):
 
 
 class PutTenantBody(Model):
-    """Creates, suspends or resumes a tenant."""
+    """Creates, suspends or resumes a tenant, or schedules its deletion."""
 
     suspended: bool | None = None
     """The tenant's users and bound keys are disconnected, and cannot log in."""
+    delete_after_days: int | None = None
+    """Suspends the tenant, and deletes it so many days from now. A request without it cancels
+    that."""
 
 
 class PutUserBody(Model):
@@ -3993,6 +3996,8 @@ class Tenant(Model):
     """The number of conversations that a deletion has reached so far."""
     deleted_users: int | None = None
     """The number of users whom a deletion has reached so far. They follow the conversations."""
+    delete_at: int | None = None
+    """When its scheduled deletion begins, in microseconds since 1970."""
 
 
 class TenantData(Model):

@@ -3719,12 +3719,18 @@ data class PutRosterBody @JvmOverloads constructor(
     var directory: String? = null,
 )
 
-/** Creates, suspends or resumes a tenant. */
+/** Creates, suspends or resumes a tenant, or schedules its deletion. */
 @Serializable
 data class PutTenantBody @JvmOverloads constructor(
     /** The tenant's users and bound keys are disconnected, and cannot log in. */
     var suspended: Boolean? = null,
-)
+    /** Suspends the tenant, and deletes it so many days from now. A request without it cancels that. */
+    @SerialName("delete_after_days") var deleteAfterDays: Long? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(suspended: Boolean?): PutTenantBody = copy(suspended, deleteAfterDays)
+}
 
 /** Creates an account without a password, or changes the given fields. */
 @Serializable
@@ -5483,7 +5489,17 @@ data class Tenant(
     @SerialName("deleted_conversations") val deletedConversations: Long? = null,
     /** The number of users whom a deletion has reached so far. They follow the conversations. */
     @SerialName("deleted_users") val deletedUsers: Long? = null,
-)
+    /** When its scheduled deletion begins, in microseconds since 1970. */
+    @SerialName("delete_at") val deleteAt: Long? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(tenant: String, created: Long, state: String, deletedConversations: Long?,
+        deletedUsers: Long?) : this(tenant, created, state, deletedConversations, deletedUsers, null)
+
+    fun copy(tenant: String, created: Long, state: String, deletedConversations: Long?,
+        deletedUsers: Long?): Tenant = copy(tenant, created, state, deletedConversations, deletedUsers, deleteAt)
+}
 
 /** The tenant that an event is about. */
 @Serializable

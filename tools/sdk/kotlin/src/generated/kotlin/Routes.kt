@@ -2582,7 +2582,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<ActiveRooms> = eagerly { queryRooms(tags, type, member, page, limit) }
 
     /**
-     * Creates, suspends or resumes a tenant.
+     * Creates, suspends or resumes a tenant, or schedules its deletion.
      * @param tenant The name of the tenant.
      */
     @JvmSynthetic
@@ -2596,7 +2596,7 @@ abstract class Routes internal constructor(
         body = jsonBody(PutTenantBody.serializer(), body),
     ).let { parse(Tenant.serializer(), it) }
 
-    /** Creates, suspends or resumes a tenant. */
+    /** Creates, suspends or resumes a tenant, or schedules its deletion. */
     fun putTenantAsync(
         tenant: String,
         body: PutTenantBody,

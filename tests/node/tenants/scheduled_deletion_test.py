@@ -1,0 +1,55 @@
+#!/usr/bin/env python3
+"""A scheduled deletion suspends a tenant, can be cancelled, and begins at its time."""
+import glob
+import os
+import time
+import unittest
+import unittest.mock
+
+from app_backend import add_key
+from http_node import Node
+from tenant_backend import ALL_SCOPES, Key, Tenants
+
+DAY = 86400
+
+
+class ScheduledDeletion(Tenants):
+    def setUp(self):
+        self.node = self.enterContext(Node("--sealed", "--user-rate", "0"))
+        self.key = Key(add_key(self.node, *ALL_SCOPES))
+
+    def put(self, key, **fields):
+        return self.does(self.key, f"PUT tenants/{key.tenant}", fields)
+
+    def restart_days_later(self, days):
+        library, = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
+        self.node.kill()
+        with unittest.mock.patch.dict(  # jemalloc would ask for the time too early.
+                os.environ, LD_PRELOAD=f"{library}:libtcmalloc_minimal.so.4", FAKETIME=f"+{days}d",
+                FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0"):
+            self.node.start()
+
+    def test_only_the_deletion_that_is_due_and_not_cancelled_begins(self):
+        due, later, cancelled = (self.tenant() for _ in range(3))
+        school = self.school(cancelled)
+        state = self.state_of(school)
+        users = [self.user_in(x) for x in (due, later)]
+        self.put(due, suspended=True)
+        for key, days in (due, 2), (later, 30), (cancelled, 1):
+            shown = self.put(key, delete_after_days=days)
+            at = shown["delete_at"] / 1e6
+            self.assertEqual((shown["state"], round((at - time.time()) / DAY)), ("suspended", days))
+        self.assertNotIn("delete_at", self.put(cancelled, suspended=False))
+        self.refused("malformed", self.key, f"PUT tenants/{cancelled.tenant}",
+                     {"delete_after_days": 3651})
+
+        self.restart_days_later(3)
+        self.wait_until_deleted(due.tenant)
+        self.refused("wrong_credentials", users[0].token, "GET me")
+        self.refused("locked", users[1].token, "GET me")
+        self.assertIn("delete_at", self.does(self.key, f"GET tenants/{later.tenant}"))
+        self.assert_state(school, state)
+
+
+if __name__ == "__main__":
+    unittest.main()
