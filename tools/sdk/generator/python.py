@@ -10,6 +10,10 @@ WIDTH = 100
 PLAIN = {"string": "str", "integer": "int", "number": "float", "boolean": "bool"}
 # The attributes of pydantic's models that fields must not hide.
 TAKEN = {"construct", "copy", "dict", "json", "schema", "validate"}
+# A request takes a datetime for these schemas.
+TIMES = {"TimeInput", "TimeOrForever"}
+# The body of these routes is one text, whose pieces may be str.
+TEXT_STREAMS = {"growMessage"}
 
 MODELS = f'''\
 # {NOTICE}
@@ -22,6 +26,7 @@ from typing import Annotated, Any, Literal, TypeAlias
 from pydantic import Tag
 
 from ._model import Model, by_tag
+from ._times import TimeInput
 
 '''
 
@@ -30,10 +35,12 @@ ROUTES = f'''\
 """One method for each route of the node."""
 
 from collections.abc import AsyncIterable, Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any, Literal
 
 from . import models
-from ._http import AsyncTransport, Call, Transport, parse'''
+from ._http import AsyncTransport, Call, Transport, parse
+from ._pieces import async_encoded, encoded'''
 
 
 def models(api: Api) -> str:
@@ -73,6 +80,8 @@ def _doc(text: str, depth: int) -> list[str]:
 
 
 def _type(api: Api, schema: Schema, *, argument: bool = False, prefix: str = "") -> str:
+    if argument and name_of(schema) in TIMES:
+        return "int | str | datetime"
     schema = api.plain(schema)
     if name := name_of(schema):
         return prefix + name
@@ -103,7 +112,11 @@ def _declaration(name: str, kind: str, field: Field) -> str:
 def _record(api: Api, record: Record) -> str:
     lines = [f"class {record.name}(Model):", *_doc(record.text, 1), ""]
     for x in record.fields:
-        lines += ["    " + _declaration(x.name, _type(api, x.schema), x), *_doc(x.text, 1)]
+        # Answers also have TimeOrForever, and never a datetime.
+        is_time = name_of(x.schema) == "TimeInput" or (
+            name_of(x.schema) in TIMES and record.name.endswith(("Input", "Body")))
+        kind = "TimeInput" if is_time else _type(api, x.schema)
+        lines += ["    " + _declaration(x.name, kind, x), *_doc(x.text, 1)]
     return "\n".join(lines)
 
 
@@ -128,7 +141,10 @@ def _method(api: Api, route: Route, is_async: bool) -> str:
 
     signature = ["self", *arguments([x for x in fields if x.place == "path"])]
     call = [f'"{route.method}", "{route.path}"']
-    if route.body == BYTES:
+    if route.name in TEXT_STREAMS:
+        signature.append(f"content: str | bytes | {'Async' * is_async}Iterable[str | bytes]")
+        call.append(f"content={'async_' * is_async}encoded(content)")
+    elif route.body == BYTES:
         signature.append(f"content: str | bytes | {'Async' * is_async}Iterable[bytes]")
         call.append("content=content")
     if named := arguments([x for x in fields if x.place != "path"]):

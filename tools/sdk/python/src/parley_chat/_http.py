@@ -8,6 +8,7 @@ import time
 import uuid
 from collections.abc import AsyncIterable, Iterable, Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any, Self
 from urllib.parse import quote
 
@@ -19,6 +20,7 @@ from ._backoff import backoff
 from ._early_answers import trace
 from ._errors import NetworkError, ParleyError, RefusedError, interrupted
 from ._model import to_json
+from ._times import microseconds
 from .models import Problem
 
 
@@ -80,6 +82,8 @@ def _segment(name: str, value: object) -> str:
 
 def _text(value: object) -> str:
     """A plain colon or comma tells the node that an encoded comma is a part of an app's id."""
+    if isinstance(value, datetime):
+        return str(microseconds(value))
     if isinstance(value, list):
         return ",".join(quote(x, safe=":") for x in value)
     return str(value).lower() if isinstance(value, bool) else quote(str(value), safe="")

@@ -2,8 +2,11 @@
 
 import json
 from collections.abc import Mapping, Set
+from datetime import datetime
 
 from pydantic import BaseModel, ConfigDict, Discriminator
+
+from ._times import microseconds
 
 
 class Model(BaseModel):
@@ -36,4 +39,6 @@ def _plain(value: object) -> object:
         return value.model_dump(exclude_none=True)
     if isinstance(value, Mapping):
         return dict(value)
+    if isinstance(value, datetime):
+        return microseconds(value)
     raise TypeError(f"JSON has no form for {type(value).__name__}")

@@ -2,10 +2,12 @@
 """One method for each route of the node."""
 
 from collections.abc import AsyncIterable, Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any, Literal
 
 from . import models
 from ._http import AsyncTransport, Call, Transport, parse
+from ._pieces import async_encoded, encoded
 
 
 class Routes(Transport):
@@ -210,7 +212,7 @@ class Routes(Transport):
         confined: bool | None = None,
         directory: str | None = None,
         data: Mapping[str, Any] | None = None,
-        locked_until: int | str | None = None,
+        locked_until: int | str | datetime | None = None,
         rights: str | None = None,
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
@@ -416,8 +418,8 @@ class Routes(Transport):
     def get_own_online_times(
         self,
         *,
-        since: int | str | None = None,
-        until: int | str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
     ) -> models.OnlineTimes:
         """Shows when you were online.
 
@@ -438,8 +440,8 @@ class Routes(Transport):
         self,
         name: str,
         *,
-        since: int | str | None = None,
-        until: int | str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
     ) -> models.OnlineTimes:
         """Shows when a user was online.
 
@@ -798,8 +800,8 @@ class Routes(Transport):
         *,
         before: int | None = None,
         after: int | None = None,
-        since: int | str | None = None,
-        until: int | str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
         limit: int | None = None,
         page: str | None = None,
         shared: bool | None = None,
@@ -1287,7 +1289,7 @@ class Routes(Transport):
     def grow_message(
         self,
         conversation: str,
-        content: str | bytes | Iterable[bytes],
+        content: str | bytes | Iterable[str | bytes],
         *,
         reply_to: int | None = None,
         stoppable: bool | None = None,
@@ -1306,7 +1308,7 @@ class Routes(Transport):
         """
         raw = self._call(Call(
             "POST", "/v1/conversations/{conversation}/growing",
-            content=content,
+            content=encoded(content),
             path={
                 "conversation": conversation,
             },
@@ -1411,7 +1413,7 @@ class Routes(Transport):
         conversation: str,
         *,
         pinned: bool | None = None,
-        muted_until: int | str | None = None,
+        muted_until: int | str | datetime | None = None,
         hidden: bool | None = None,
         unread_from: int | None = None,
         notify: models.Notify | None = None,
@@ -2084,7 +2086,7 @@ class Routes(Transport):
         *,
         role: models.Role | None = None,
         app_role: str | None = None,
-        muted_until: int | str | None = None,
+        muted_until: int | str | datetime | None = None,
         data: Mapping[str, Any] | None = None,
     ) -> models.Change:
         """Changes a member's role, mute or data.
@@ -2140,7 +2142,7 @@ class Routes(Transport):
         room: str,
         member: str,
         *,
-        until: int | str | None = None,
+        until: int | str | datetime | None = None,
         reason: str | None = None,
         wipe: int | None = None,
     ) -> models.Change | None:
@@ -2885,7 +2887,7 @@ class Routes(Transport):
         self,
         conversation: str,
         *,
-        at: int | str,
+        at: int | str | datetime,
         text: str | None = None,
         location: models.LocationInput | None = None,
         kind: str | None = None,
@@ -3789,7 +3791,7 @@ class AsyncRoutes(AsyncTransport):
         confined: bool | None = None,
         directory: str | None = None,
         data: Mapping[str, Any] | None = None,
-        locked_until: int | str | None = None,
+        locked_until: int | str | datetime | None = None,
         rights: str | None = None,
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
@@ -3995,8 +3997,8 @@ class AsyncRoutes(AsyncTransport):
     async def get_own_online_times(
         self,
         *,
-        since: int | str | None = None,
-        until: int | str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
     ) -> models.OnlineTimes:
         """Shows when you were online.
 
@@ -4017,8 +4019,8 @@ class AsyncRoutes(AsyncTransport):
         self,
         name: str,
         *,
-        since: int | str | None = None,
-        until: int | str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
     ) -> models.OnlineTimes:
         """Shows when a user was online.
 
@@ -4377,8 +4379,8 @@ class AsyncRoutes(AsyncTransport):
         *,
         before: int | None = None,
         after: int | None = None,
-        since: int | str | None = None,
-        until: int | str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
         limit: int | None = None,
         page: str | None = None,
         shared: bool | None = None,
@@ -4866,7 +4868,7 @@ class AsyncRoutes(AsyncTransport):
     async def grow_message(
         self,
         conversation: str,
-        content: str | bytes | AsyncIterable[bytes],
+        content: str | bytes | AsyncIterable[str | bytes],
         *,
         reply_to: int | None = None,
         stoppable: bool | None = None,
@@ -4885,7 +4887,7 @@ class AsyncRoutes(AsyncTransport):
         """
         raw = await self._call(Call(
             "POST", "/v1/conversations/{conversation}/growing",
-            content=content,
+            content=async_encoded(content),
             path={
                 "conversation": conversation,
             },
@@ -4990,7 +4992,7 @@ class AsyncRoutes(AsyncTransport):
         conversation: str,
         *,
         pinned: bool | None = None,
-        muted_until: int | str | None = None,
+        muted_until: int | str | datetime | None = None,
         hidden: bool | None = None,
         unread_from: int | None = None,
         notify: models.Notify | None = None,
@@ -5663,7 +5665,7 @@ class AsyncRoutes(AsyncTransport):
         *,
         role: models.Role | None = None,
         app_role: str | None = None,
-        muted_until: int | str | None = None,
+        muted_until: int | str | datetime | None = None,
         data: Mapping[str, Any] | None = None,
     ) -> models.Change:
         """Changes a member's role, mute or data.
@@ -5719,7 +5721,7 @@ class AsyncRoutes(AsyncTransport):
         room: str,
         member: str,
         *,
-        until: int | str | None = None,
+        until: int | str | datetime | None = None,
         reason: str | None = None,
         wipe: int | None = None,
     ) -> models.Change | None:
@@ -6464,7 +6466,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         conversation: str,
         *,
-        at: int | str,
+        at: int | str | datetime,
         text: str | None = None,
         location: models.LocationInput | None = None,
         kind: str | None = None,

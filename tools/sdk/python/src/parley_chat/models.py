@@ -8,6 +8,7 @@ from typing import Annotated, Any, Literal, TypeAlias
 from pydantic import Tag
 
 from ._model import Model, by_tag
+from ._times import TimeInput
 
 Access: TypeAlias = str | Literal[
     "closed", "open", "by_request"
@@ -342,7 +343,7 @@ class AnnotationInput(Model):
 class BanBody(Model):
     """Bans a user, and can recall the user's recent messages."""
 
-    until: int | str | None = None
+    until: TimeInput | None = None
     """The time at which the ban ends, or 0 if it never ends."""
     reason: str | None = None
     """The reason for the ban. Admins and the banned users see it."""
@@ -484,7 +485,7 @@ class ChangeConversationBody(Model):
 
     pinned: bool | None = None
     """A pinned conversation comes before the others in the user's list."""
-    muted_until: int | str | None = None
+    muted_until: TimeInput | None = None
     """The time at which the mute ends. With 0 the mute is lifted, and with the largest number it
     never ends."""
     hidden: bool | None = None
@@ -503,7 +504,7 @@ class ChangeMemberBody(Model):
     `change_room`."""
     app_role: str | None = None
     """Gives the members a role that the room's type adds, in the place of member or admin."""
-    muted_until: int | str | None = None
+    muted_until: TimeInput | None = None
     """The time at which the mute ends. With 0 the mute is lifted."""
     data: dict[str, Any] | None = None
     """A merge patch (RFC 7396) for the data of the users' memberships, which has up to 512
@@ -887,7 +888,7 @@ class ConversationHeadInput(Model):
     """The settings with which a conversation is imported or exported. A direct chat has only
     `time`."""
 
-    time: int | str
+    time: TimeInput
     """The time at which the conversation was created. No message may be older."""
     title: str | None = None
     announcement: str | None = None
@@ -1570,7 +1571,7 @@ class ImportedBanInput(Model):
     """A ban from another system."""
 
     user: str
-    until: int | str | None = None
+    until: TimeInput | None = None
     """The time at which the ban ends, or 0 if it never ends."""
     reason: str | None = None
 
@@ -1580,7 +1581,7 @@ class ImportedMessageInput(Model):
 
     sender: str
     """The name of the sender. That of a `deleted` message may be empty."""
-    time: int | str
+    time: TimeInput
     text: str | None = None
     """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
     and `sealed`. With `attachments` it may have none of them."""
@@ -1611,7 +1612,7 @@ class ImportedMessageInput(Model):
     """The seq of the thread's root, if this message is a reply in a thread."""
     mention_all: bool | None = None
     """All members of the room are mentioned."""
-    expires: int | str | None = None
+    expires: TimeInput | None = None
     """The time at which the message disappears. Only the node sets this field."""
     fallback: int | None = None
     """The number of characters at the end of `text` that stand for the attachments. Only a
@@ -2067,7 +2068,7 @@ class MemberStateInput(Model):
     """The seq of the first message that the member has not read."""
     hidden: list[int] | None = None
     """The seqs of the messages that the member has hidden, up to 4,096."""
-    muted_until: int | str | None = None
+    muted_until: TimeInput | None = None
     data: dict[str, Any] | None = None
     disappearing: int | None = None
     """The number of seconds after which this user's new messages disappear. Only direct chats
@@ -2080,7 +2081,7 @@ class MemberStateInput(Model):
     senior: bool | None = None
     """The member was in an `orphaned` room before its owner left, and so claims it before the
     others."""
-    newcomer_since: int | str | None = None
+    newcomer_since: TimeInput | None = None
     """The time at which the member joined, if the room's `newcomers` still makes the member
     wait."""
     app_role: str | None = None
@@ -2429,7 +2430,7 @@ class PollInput(Model):
     """The 2 to 20 answers, of up to 128 bytes each."""
     votes: int | None = None
     """The number of options that each member may choose, by default 1."""
-    ends: int | str | None = None
+    ends: TimeInput | None = None
     """The time from which the poll takes no votes. Without it, a request ends the poll."""
 
 
@@ -2701,7 +2702,7 @@ class PutUserBody(Model):
     removes the user from the directory."""
     data: dict[str, Any] | None = None
     """A merge patch (RFC 7396) for the user's data."""
-    locked_until: int | str | None = None
+    locked_until: TimeInput | None = None
     """Imports an operator's lock that ends at this time, and so needs the scope `import`. It
     shortens no other lock, and only an operator lifts it."""
     rights: str | None = None
@@ -3468,7 +3469,7 @@ class RosterEntryInput(Model):
 class ScheduleMessageBody(Model):
     """Stores a message that the node sends later."""
 
-    at: int | str
+    at: TimeInput
     """The time at which the message is sent, at most a year ahead."""
     text: str | None = None
     """The text of the message. A message has exactly one of `text`, `file`, `location`, `kind`
