@@ -93,7 +93,7 @@ class Slack(Transfers):
     def convert(self, path: str) -> list[str]:
         done = self.run_converter(path)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.left_out = [x.strip() for x in done.stderr.splitlines()[1:]]
+        self.left_out = [x.strip() for x in done.stderr.splitlines() if x.startswith(" ")]
         return done.stdout.splitlines()
 
     def write_export(self, files: dict[str, Any]) -> pathlib.Path:

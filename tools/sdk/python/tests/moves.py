@@ -8,6 +8,7 @@ import subprocess
 import time
 import uuid
 from pathlib import Path
+from typing import NamedTuple
 
 from nodes import PATIENCE, Node
 
@@ -15,13 +16,34 @@ from parley_chat import Backend, RefusedError, models
 from parley_convert.__main__ import main
 
 
+class Outcome(NamedTuple):
+    status: int | str | None
+    lines: str
+    report: str
+
+    @property
+    def left_out(self) -> dict[str, int]:
+        return {why: int(count) for count, why in re.findall(r"(?m)^ *(\d+) (.+)", self.report)}
+
+
+def attempt(*arguments: object) -> Outcome:
+    lines, report = io.StringIO(), io.StringIO()
+    status: int | str | None = 0
+    with contextlib.redirect_stdout(lines), contextlib.redirect_stderr(report):
+        try:
+            main([str(x) for x in arguments])
+        except SystemExit as end:
+            status = end.code
+    return Outcome(status, lines.getvalue(), report.getvalue())
+
+
 def convert(*arguments: object) -> tuple[str, dict[str, int]]:
     """Returns the lines, and the counts of what was left out."""
-    lines, summary = io.StringIO(), io.StringIO()
-    with contextlib.redirect_stdout(lines), contextlib.redirect_stderr(summary):
-        main([str(x) for x in arguments])
-    counts = re.findall(r"(?m)^ *(\d+) (.+)", summary.getvalue())
-    return lines.getvalue(), {reason: int(count) for count, reason in counts}
+    done = attempt(*arguments)
+    if done.status:
+        print(done.report)
+        raise SystemExit(done.status)
+    return done.lines, done.left_out
 
 
 def run_import(node: Node, folder: Path, lines: str, tenant: str) -> None:
@@ -37,7 +59,7 @@ class Move:
     def __init__(self, node: Node, service: str, folder: Path, *options: str) -> None:
         self.lines, self.left_out = convert(service, folder, *options)
         assert "needle" not in self.lines
-        tenant = uuid.uuid4().hex
+        self.tenant = tenant = uuid.uuid4().hex
         run_import(node, folder, self.lines, tenant)
         (folder / "chats.lines").unlink()
         self.backend = node.backend.in_tenant(tenant)

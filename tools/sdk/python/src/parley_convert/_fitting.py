@@ -40,10 +40,10 @@ def _depth(value: object) -> int:
     return 1 + max(map(_depth, value.values() if isinstance(value, dict) else value), default=0)
 
 
-def _is_app_data(data: Object) -> bool:
+def _is_app_data(data: Object, most: int) -> bool:
     try:
         text = json.dumps(data, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
-        return len(text.encode()) <= limits.DATA_BYTES and _depth(data) <= limits.DATA_NESTING
+        return len(text.encode()) <= most and _depth(data) <= limits.DATA_NESTING
     except ValueError:
         return False
 
@@ -67,12 +67,12 @@ class Fitter:
         return filled({"type": "user", "user": f"id:{user}", "display_name": name,
                        "avatar": avatar, "locked": is_locked})
 
-    def data(self, custom: Object, owners: str) -> Object:
+    def data(self, custom: Object, owners: str, most: int = limits.DATA_BYTES) -> Object:
         result: Object = {}
         for name, value in sorted(custom.items()):
             if name not in self._data_fields:
                 self._left_out[f"fields {name!r} of {owners}, which --data keeps"] += 1
-            elif _is_app_data(result | {name: value}):
+            elif _is_app_data(result | {name: value}, most):
                 result[name] = value
             else:
                 self._left_out[f"fields {name!r} of {owners} beyond the limits of data"] += 1
@@ -101,20 +101,22 @@ class Fitter:
         self._left_out[reason] += len(pinned) - len(kept)
         return kept
 
-    def parts(self, text: str, mentioned: Iterable[str], spans: list[Object]) -> Iterator[Object]:
-        """Splits a long text. Each part has the spans within it, and the first has the mentions."""
+    def parts(self, text: str, mentioned: Iterable[str], spans: list[Object],
+              files: list[Object]) -> Iterator[Object]:
+        """Splits a long text, and a long list of files. Each part has the spans within it, and the
+        first has the mentions."""
         mentions, most = list(dict.fromkeys(mentioned)), limits.MENTIONS_PER_MESSAGE
         self._left_out[f"mentions beyond {most} in a message"] += len(mentions[most:])
         del mentions[most:]
         spans = [x for x in spans
                  if x["user"] in mentions and 1 < x["length"] <= 1 + limits.DISPLAY_NAME_BYTES]
-        while text:
+        while text or files:
             part = cut(text, limits.TEXT_BYTES)
             size = len(part.encode())
             within = [x for x in spans if 0 <= x["offset"] <= size - x["length"]]
             yield {"text": part, "mention_spans": within[:limits.MENTION_SPANS_PER_MESSAGE],
-                   "mentions": mentions}
-            text, mentions = text[len(part):], []
+                   "mentions": mentions, "attachments": files[:limits.ATTACHMENTS_PER_MESSAGE]}
+            text, mentions, files = text[len(part):], [], files[limits.ATTACHMENTS_PER_MESSAGE:]
             spans = [x | {"offset": x["offset"] - size} for x in spans]
 
     def reply(self, root: object, replies: Counter[object]) -> Object:

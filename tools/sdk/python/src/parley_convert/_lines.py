@@ -3,8 +3,10 @@
 from collections.abc import Collection, Iterable, Iterator
 
 from . import _limits as limits
+from ._attachments import Attachments
 from ._fitting import Fitter, LeftOut, cut, display_name, filled
 from ._records import Channel, Member, User
+from ._settings import SettingsWriter
 from ._shapes import FOREVER, Object, now
 from ._spool import Spool
 from ._timeline import Timeline
@@ -12,11 +14,14 @@ from ._timeline import Timeline
 
 class Lines:
     def __init__(self, spool: Spool, left_out: LeftOut, shares_history: bool,
-                 data_fields: Collection[str]) -> None:
+                 data_fields: Collection[str], attachments: Attachments,
+                 settings: SettingsWriter) -> None:
         self._spool = spool
         self._left_out = left_out
         self._shares_history = shares_history
         self._fit = Fitter(left_out, data_fields)
+        self._attachments = attachments
+        self._settings = settings
         self._now = now()
         self._names: dict[str, str] = {}  # The users who have a line, by their ids.
         self._pairs: set[frozenset[str]] = set()  # Two users have only one direct chat.
@@ -62,7 +67,7 @@ class Lines:
         return "forever" if time == FOREVER else time if time > self._now else None
 
     def _conversation(self, channel: Channel) -> Iterator[Object]:
-        timeline = Timeline(channel, self._spool, self._fit, self._left_out)
+        timeline = Timeline(channel, self._spool, self._fit, self._left_out, self._attachments)
         members = self._members(channel)
         yield from self._users(timeline.authors | members.keys())
         start = min(filter(None, (channel.created, *timeline.first_writes.values())),
@@ -86,6 +91,7 @@ class Lines:
             elif len(result) == limits.MEMBERS_PER_ROOM:
                 self._left_out[f"members beyond {limits.MEMBERS_PER_ROOM} in a room"] += 1
             else:
+                self._left_out.update(sorted(x.losses))
                 result[user] = x
         return result
 
@@ -105,6 +111,8 @@ class Lines:
         for user, x in members.items():
             since = max(self._cleared(channel, user), 0 if self._shares_history else x.joined)
             yield {"type": "member", "user": f"id:{user}"} | timeline.view_of(x, since)
+            self._left_out["custom fields of members of direct chats"] += len(x.custom)
+            self._keep_settings(user, f"id:{min(members.keys() - {user})}", x)
 
     def _room(self, channel: Channel, members: dict[str, Member], timeline: Timeline,
               start: int) -> Iterator[Object]:
@@ -133,10 +141,19 @@ class Lines:
             joined = 0 if shares else x.joined or timeline.first_writes.get(user, FOREVER)
             muted = self._end(x.muted_until)
             line = filled({"type": "member", "user": f"id:{user}", "muted_until": muted,
-                           "role": "admin" if x.is_admin and not muted else "member"})
+                           "role": "admin" if x.is_admin and not muted else "member",
+                           "data": self._fit.data(x.custom, "members", limits.MEMBER_DATA_BYTES)})
             yield line | timeline.view_of(x, max(joined, self._cleared(channel, user)))
+            self._keep_settings(user, f"key:{channel.id}", x)
         for user, until in bans.items():
             yield {"type": "ban", "user": f"id:{user}", "until": until}
+
+    def _keep_settings(self, user: str, conversation: str, x: Member) -> None:
+        """No backend can act for a locked account."""
+        if self._user(user).is_deleted or self._end(self._user(user).locked_until):
+            self._left_out["settings of members whose accounts are locked"] += len(x.settings)
+        else:
+            self._settings.add(user, conversation, x.settings)
 
     def _cleared(self, channel: Channel, user: str) -> int:
         """A block hides a chat of two, and the export does not tell since when."""

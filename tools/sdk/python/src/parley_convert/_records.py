@@ -6,6 +6,7 @@ Exports overlap, and do not tell which one is newer. So `merged` keeps the stric
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
+from ._linked_file import LinkedFile
 from ._shapes import Object
 
 DELETED = "deleted messages"
@@ -49,6 +50,11 @@ class Member:
     is_shadowed: bool = False
     withheld: str = ""
     """The reason for leaving the record out."""
+    custom: Object = field(default_factory=dict)
+    settings: Object = field(default_factory=dict)
+    """The member's own, as fields of PATCH /v1/conversations/{conversation}."""
+    losses: frozenset[str] = frozenset()
+    """The reasons to count if the member is converted."""
 
     def merged(self, other: "Member") -> "Member":
         roles = [x.is_admin for x in (self, other) if x.is_admin is not None]
@@ -58,7 +64,8 @@ class Member:
             is_admin=min(roles, default=None), muted_until=max(self.muted_until, other.muted_until),
             banned_until=max(self.banned_until, other.banned_until),
             is_shadowed=self.is_shadowed or other.is_shadowed,
-            withheld=self.withheld or other.withheld)
+            withheld=self.withheld or other.withheld, custom=self.custom | other.custom,
+            settings=self.settings | other.settings, losses=self.losses | other.losses)
 
 
 @dataclass(slots=True)
@@ -106,7 +113,8 @@ class Message:
     sender: str
     time: int
     updated: int
-    text: str
+    content: list[str | LinkedFile]
+    """The lines of the text."""
     custom: Object
     is_edited: bool
     mentions: list[str]

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from ._fitting import LeftOut
 from ._json_walk import Entry
+from ._linked_file import LinkedFile, media_type
 from ._records import DELETED, Channel, Member, Message, User, custom_fields
 from ._shapes import (
     FOREVER,
@@ -39,6 +40,10 @@ _MESSAGE: Fields = {
     "reactions": [{"key!": text, "user_ids": [identifier], "count": number}]}
 _CUSTOM = ("custom_type", "data", "metadata", "sorted_metaarray", "translations", "cover_url",
            "extended_message_payload", "og_tag")
+# These fields of a member are converted, or describe only the state of Sendbird's service.
+_OF_MEMBERS = frozenset({
+    *_MEMBER, *_CUSTOM, "user_id", "is_active", "push_enabled", "push_trigger_option", "is_online",
+    "last_seen_at", "delivered_ts", "require_auth_for_profile_image"})
 
 _ADMIN = User("sendbird-admin", "Admin", locked_until=FOREVER)
 _IN_MESSAGE, _IN_CHANNEL, _IN_USERS = range(3)  # A message may have an earlier profile.
@@ -60,11 +65,23 @@ def _why_withheld(x: Object) -> str:
     return "" if "user" in x or x["type"] == "ADMM" else "messages without a sender"
 
 
-def _text_lines(x: Object, losses: list[str]) -> Iterator[str | None]:
+def _settings(member: Object) -> Object:
+    trigger = member.get("push_trigger_option")
+    if trigger == "off" or _denies(member, "push_enabled"):
+        return {"notify": "none"}
+    return {"notify": "mentions"} if trigger == "mention_only" else {}
+
+
+def _content(x: Object, losses: list[str]) -> Iterator[str | LinkedFile | None]:
     yield x.get("message")
     for file in filter(None, x.get("files") or [x.get("file")]):
-        losses.append("contents of files, of which the export has only links")
-        yield " ".join(filter(None, (file.get("name") or file.get("file_name"), file.get("url"))))
+        name = file.get("name") or file.get("file_name", "")
+        if url := file.get("url"):
+            yield LinkedFile(url, name, " ".join(filter(None, (name, url))),
+                             type=media_type(file.get("type") or file.get("file_type")))
+        else:
+            losses.append("files without a link")
+            yield name
     if poll := x.get("poll"):
         losses.append("polls, of which only the words stay")
         yield poll.get("title") if poll.get("title") != x.get("message") else None
@@ -123,7 +140,9 @@ class Sendbird:
                 joined=y.get("joined_ts", 0), read=shaped(read, moment, f"{place}.read_receipt"),
                 is_admin=is_operator if is_operator or "state" in y else None,
                 muted_until=(y.get("muted_end_at") or FOREVER) if "is_muted" in y else 0,
-                withheld="" if has_joined else "invitations that were not accepted"))
+                withheld="" if has_joined else "invitations that were not accepted",
+                settings=_settings(y), losses=frozenset(
+                    f"fields {z!r} of members" for z in y.keys() - _OF_MEMBERS if y[z])))
         channel.lists_all_members = ("members" in given
                                      and len(channel.members) >= channel.member_count)
         return channel
@@ -136,7 +155,7 @@ class Sendbird:
         reactions = x.get("reactions", [])
         return Message(
             id=x["message_id"], sender=sender, time=x["created_at"], updated=x.get("updated_at", 0),
-            text="\n".join(filter(None, _text_lines(x, losses))), custom=custom_fields(x, _CUSTOM),
+            content=list(filter(None, _content(x, losses))), custom=custom_fields(x, _CUSTOM),
             is_edited=bool(x.get("updated_at")), mentions_all=x.get("mention_type") == "channel",
             mentions=[self._user(y, _IN_MESSAGE) for y in x.get("mentioned_users", [])],
             reactions=[(user, y["key"]) for y in reactions for user in y.get("user_ids", [])],

@@ -8,6 +8,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from . import _limits as limits
+from ._attachments import Attachments
 from ._fitting import Fitter, LeftOut, display_name, filled
 from ._shapes import ExportError, Object
 from ._slack_files import CONVERSATION, ENTRY, USER, Folder, load, open_export
@@ -19,9 +20,9 @@ EVENT = re.compile(r"(channel|group|app_conversation)_\w+|(un)?pinned_item|messa
                    r"|bot_(add|remove|enable|disable)")
 
 
-def convert(path: Path, left_out: LeftOut) -> Iterator[Object]:
+def convert(path: Path, attachments: Attachments, left_out: LeftOut) -> Iterator[Object]:
     with open_export(path) as export:
-        yield from Converter(export, left_out).lines()
+        yield from Converter(export, attachments, left_out).lines()
 
 
 def composed(name: str) -> str:
@@ -61,7 +62,7 @@ def last_members(entries: list[Object], creator: str | None) -> list[str]:
 
 
 class Converter:
-    def __init__(self, export: Folder, left_out: LeftOut) -> None:
+    def __init__(self, export: Folder, attachments: Attachments, left_out: LeftOut) -> None:
         self.export = export
         self.names: dict[str, str] = {}  # The users who have a line, by their ids.
         self.bots: dict[str, str] = {}  # The names of integrations, by the ids of their bots.
@@ -72,7 +73,7 @@ class Converter:
                               for x in load(export, f"{kind}.json", CONVERSATION)]
         self.unread_folders = {composed(x.name): x for x in export.iterdir() if x.is_dir()}
         channels = {x["id"]: x["name"] for x, _ in self.conversations if x.get("name")}
-        self.writer = Writer(self.names, channels, self.left_out)
+        self.writer = Writer(self.names, channels, attachments, self.left_out)
 
     def lines(self) -> Iterator[Object]:
         for name in ("users.json", "org_users.json"):
@@ -233,12 +234,13 @@ class Converter:
                 replies: Counter[object]) -> Iterator[Object]:
         """`first` has fields for the first part of the text. `roots` has the id of the root for
         each `thread_ts` so far. A missing root becomes a deleted message."""
+        files: list[Object] = []
         try:
-            text, spans = with_spans(self.writer.message(x))
+            text, spans = with_spans(self.writer.message(x, files))
         except (AttributeError, TypeError, OverflowError) as wrong:  # Blocks have no fixed shape.
             raise ExportError(
                 f"{x['place']} has a wrong block, attachment or file: {wrong}") from None
-        if not text:
+        if not text and not files:
             self.left_out["messages without content, with their reactions and pins"] += 1
             return
         first = {"id": x["ts"], "edited": bool(x.get("edited")), **first}
@@ -249,7 +251,7 @@ class Converter:
         elif thread not in roots:
             self.left_out["roots of threads that are not in the export"] += 1
             yield self.deleted_root(thread, x["ts"], roots)
-        for part in self.fit.parts(text, (y["user"] for y in spans), spans):
+        for part in self.fit.parts(text, (y["user"] for y in spans), spans, files):
             if is_reply:
                 first |= {"reply_to": roots[thread]} | self.fit.reply(roots[thread], replies)
             yield {"type": "message", "sender": f"id:{sender_of(x)}", "time": x["ts"],

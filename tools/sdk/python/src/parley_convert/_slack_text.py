@@ -4,7 +4,9 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from ._attachments import ONLY_LINKS, Attachments
 from ._fitting import LeftOut
+from ._linked_file import LinkedFile, media_type, pixels
 from ._shapes import Object
 
 # The fields in which Block Kit keeps words or further blocks, in the order in which it shows them.
@@ -58,15 +60,28 @@ def files_of(message: Object) -> list[Object]:
     return list(filter(None, message.get("files") or [message.get("file")]))
 
 
+def linked(file: Object, line: str, caption: str) -> LinkedFile | None:
+    """Returns None for a file that Slack does not host, such as one in Google Drive."""
+    url = file.get("url_private_download") or file.get("url_private")
+    if not isinstance(url, str) or file.get("is_external"):
+        return None
+    name = file.get("name") or file.get("title") or ""
+    return LinkedFile(url.encode(errors="replace").decode(), name, line, caption,
+                      media_type(file.get("mimetype")), pixels(file.get("original_w")),
+                      pixels(file.get("original_h")))
+
+
 class Writer:
-    def __init__(self, users: dict[str, str], channels: dict[str, str], left_out: LeftOut) -> None:
+    def __init__(self, users: dict[str, str], channels: dict[str, str], attachments: Attachments,
+                 left_out: LeftOut) -> None:
         """`users` and `channels` have names by ids."""
         self.users = users
         self.channels = channels
+        self.attachments = attachments
         self.left_out = left_out
 
-    def message(self, x: Object) -> str:
-        """Returns a text for with_spans()."""
+    def message(self, x: Object, downloaded: list[Object]) -> str:
+        """Returns a text for with_spans(), and adds the message's files to `downloaded`."""
         text = self.plain(x.get("text") or (x.get("comment") or {}).get("comment"))
         # `text` repeats a block of rich text. Beside other blocks it is a notification's text.
         blocks = lines(self.block(y) for y in x.get("blocks") or []
@@ -75,7 +90,7 @@ class Writer:
         if x.get("subtype") == "huddle_thread":
             text = text or self.huddle(x.get("room") or {})
         text = lines([text, *(self.attachment(y, text) for y in x.get("attachments") or [])])
-        return lines([text, *self.files(x, text)]).strip()
+        return lines([text, *self.files(x, text, downloaded)]).strip()
 
     def plain(self, text: str | None) -> str:
         """Replaces <@U1>, <#C1|general>, <!here> and <https://..|label>, and Slack's escapes."""
@@ -162,19 +177,28 @@ class Writer:
                        self.plain(x.get("footer"))])
         return quoted(whole) + "\n" if whole and (source or x.get("is_share")) else whole
 
-    def files(self, x: Object, text: str) -> Iterator[str]:
-        """Yields a line for each file that `text` does not link to."""
+    def files(self, x: Object, text: str, downloaded: list[Object] | None = None) -> Iterator[str]:
+        """Yields a line for each file that `text` does not link to. Without `downloaded`, as for a
+        quoted message, all files stay links."""
         for file in files_of(x):
             name, address = file.get("name") or file.get("title"), file.get("permalink") or ""
             if not name and not address:
                 self.left_out["files that Slack has deleted or hidden"] += 1
                 yield "(a file that Slack has deleted or hidden)"
                 continue
-            if x.get("subtype") != "file_comment":
-                self.left_out["contents of files, of which the export has only links"] += 1
-            if not address or address not in text:
-                title = file.get("title") if file.get("title") != name else None
-                yield " ".join(filter(None, (title, name, address)))
+            title = file.get("title") if file.get("title") != name else None
+            is_linked = address and address in text
+            line = "" if is_linked else " ".join(filter(None, (title, name, address)))
+            if x.get("subtype") == "file_comment":
+                yield line
+            elif downloaded is None or not (hosted := linked(file, line, title or "")):
+                self.left_out[ONLY_LINKS] += 1
+                yield line
+            elif attachment := self.attachments.of(hosted, x["place"]):
+                downloaded.append(attachment)
+                yield hosted.caption
+            else:
+                yield hosted.line
 
     def huddle(self, room: Object) -> str:
         names = ", ".join(self.users.get(x, x) for x in room.get("participant_history") or [])

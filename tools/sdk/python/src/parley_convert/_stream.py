@@ -2,12 +2,15 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
-from ._fitting import LeftOut
+from ._fitting import LeftOut, filled
 from ._json_walk import Entry
+from ._linked_file import LinkedFile, media_type, pixels
 from ._records import DELETED, Channel, Member, Message, User
 from ._shapes import FOREVER, ExportError, Object, now, shaped
 from ._spool import Spool
-from ._stream_fields import CHANNEL, MEMBER, MESSAGE, READ, USER, custom_of
+from ._stream_fields import CHANNEL, MEMBER, MESSAGE, READ, USER, custom_of, is_custom
+
+_EMOJI = {"like": "👍", "love": "❤️", "haha": "😂", "wow": "😮", "sad": "😢"}
 
 
 def _ban_end(x: Object, kind: str) -> int:
@@ -41,17 +44,27 @@ def _why_no_member(x: Object) -> str:
     return ""
 
 
-def _text_lines(x: Object, losses: list[str]) -> Iterator[str | None]:
+def _attachment(x: Object) -> str | LinkedFile:
+    links = map(x.get, ("og_scrape_url", "asset_url", "image_url", "thumb_url", "title_link"))
+    address = next(filter(None, links), None)
+    title = x.get("title") or x.get("fallback", "")
+    line = " ".join(filter(None, (title, x.get("text"), address)))
+    if not address or address not in map(x.get, ("asset_url", "image_url", "thumb_url")):
+        return line
+    return LinkedFile(address, title, line, x.get("text", ""), media_type(x.get("mime_type")),
+                      pixels(x.get("original_width")), pixels(x.get("original_height")))
+
+
+def _sent_attachments(x: Object) -> list[Object]:
+    """Omits the previews that Stream made of links in the text."""
+    return [y for y in x.get("attachments", []) if not ("og_scrape_url" in y and "text" in x)]
+
+
+def _content(x: Object, losses: list[str]) -> Iterator[str | LinkedFile | None]:
     yield x.get("text")
-    for y in x.get("attachments", []):
-        if "og_scrape_url" in y and "text" in x:
-            losses.append("previews that Stream made of links")
-            continue
-        links = map(y.get, ("og_scrape_url", "asset_url", "image_url", "thumb_url", "title_link"))
-        address = next(filter(None, links), None)
-        losses.append("contents of files, of which the export has only links" if address
-                      else f"custom fields of attachments of the type {y.get('type')}")
-        yield " ".join(filter(None, (y.get("title") or y.get("fallback"), y.get("text"), address)))
+    sent = _sent_attachments(x)
+    losses += ["previews that Stream made of links"] * (len(x.get("attachments", [])) - len(sent))
+    yield from map(_attachment, sent)
     if "poll" in x or "poll_id" in x:
         losses.append("polls, of which only the words stay")
         yield x.get("poll", {}).get("name")
@@ -60,11 +73,12 @@ def _text_lines(x: Object, losses: list[str]) -> Iterator[str | None]:
 
 class Stream:
     def __init__(self, spool: Spool, left_out: LeftOut, team: str,
-                 open_types: Collection[str]) -> None:
+                 open_types: Collection[str], wants_emoji: bool) -> None:
         self._spool = spool
         self._left_out = left_out
         self._team = team
         self._open_types = open_types
+        self._emoji = _EMOJI if wants_emoji else {}
         self._now = now()
 
     def read(self, place: str, entries: Iterable[Entry]) -> None:
@@ -136,22 +150,29 @@ class Stream:
         moderates = (x.get("channel_role") == "channel_moderator" or "is_moderator" in x
                      or x.get("role") in ("moderator", "admin"))
         shadowed_until = _ban_end(x, "shadow_banned")
+        role = x.get("channel_role", "channel_member")
+        is_own_role = role not in ("channel_member", "channel_moderator")
+        settings = {"pinned": bool(x.get("pinned_at")), "hidden": bool(x.get("archived_at")),
+                    "muted_until": "notifications_muted" in x and "forever"}
         return Member(
             joined=x.get("created_at", 0), cleared=x.get("hide_messages_before", 0), read=read,
             hidden=frozenset(x.get("deleted_messages", [])), is_admin=moderates and not is_frozen,
             muted_until=shadowed_until, is_shadowed=shadowed_until > self._now,
-            banned_until=_ban_end(x, "banned"), withheld=_why_no_member(x))
+            banned_until=_ban_end(x, "banned"), withheld=_why_no_member(x),
+            custom=custom_of(x, MEMBER), settings=filled(settings),
+            losses=frozenset([f"roles {role!r} of members"] * is_own_role))
 
     def _message(self, x: Object) -> Message:
         losses: list[str] = []
+        custom = filled({"attachments": [y for y in _sent_attachments(x) if is_custom(y)]})
         return Message(
             id=x["id"], sender=self._user_of(x), time=x["created_at"],
-            updated=x.get("updated_at", 0), text="\n".join(filter(None, _text_lines(x, losses))),
-            custom=custom_of(x, MESSAGE), is_edited=bool(x.get("message_text_updated_at")),
+            updated=x.get("updated_at", 0), content=list(filter(None, _content(x, losses))),
+            custom=custom_of(x, MESSAGE) | custom, is_edited=bool(x.get("message_text_updated_at")),
             mentions=[self._user(y) for y in x.get("mentioned_users", [])],
             mentions_all="mentioned_channel" in x, reaction_count=x.get("reaction_counts", 0),
-            reactions=[(user, y["type"]) for y in x.get("latest_reactions", [])
-                       if (user := self._user_of(y))],
+            reactions=[(user, self._emoji.get(y["type"], y["type"]))
+                       for y in x.get("latest_reactions", []) if (user := self._user_of(y))],
             root=x.get("parent_id", ""), is_apart="show_in_channel" not in x,
             quoted=x.get("quoted_message_id", ""), losses=losses, withheld=_why_withheld(x),
             is_pinned="pinned" in x and (x.get("pin_expires") or FOREVER) > self._now)

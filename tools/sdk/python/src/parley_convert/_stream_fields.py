@@ -12,7 +12,8 @@ MEMBER: Fields = {
     "user_id": identifier, "user": USER, "created_at": moment, "deleted_at": moment, "role": text,
     "channel_role": text, "is_moderator": flag, "status": text, "invited": flag,
     "invite_accepted_at": moment, "invite_rejected_at": moment, "hide_messages_before": moment,
-    "deleted_messages": [identifier], **_BAN}
+    "deleted_messages": [identifier], "notifications_muted": flag, "pinned_at": moment,
+    "archived_at": moment, "custom": {}, **_BAN}
 CHANNEL: Fields = {
     "cid!": identifier, "name": text, "team": text, "created_at": past, "deleted_at": moment,
     "truncated_at": moment, "frozen": flag, "disabled": flag, "cooldown": number,
@@ -40,6 +41,15 @@ _DERIVED = frozenset({
     "own_reactions", "pinned_at", "pinned_by", "quoted_message", "reaction_groups",
     "reaction_scores", "reply_count", "silent", "thread_participants", "truncated_by", "type",
     "updated_at"})
+# These describe an attachment's file or link.
+_OF_FILES = frozenset({"file_size", "mime_type", "original_height", "original_width"})
+
+
+def is_custom(attachment: Object) -> bool:
+    """Whether it has more than a file, or than the words and the link that its text shows."""
+    is_plain = attachment.get("type") in (None, "image", "file", "video", "audio")
+    return not is_plain or bool(
+        custom_fields(attachment, attachment.keys() - _ATTACHMENT.keys() - _OF_FILES))
 
 
 def custom_of(record: Object, shape: Fields) -> Object:

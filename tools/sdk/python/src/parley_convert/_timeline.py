@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from . import _limits as limits
+from ._attachments import Attachments
 from ._fitting import Fitter, LeftOut, filled
 from ._records import DELETED, Channel, Member, Message
 from ._shapes import Object
@@ -14,11 +15,13 @@ from ._spool import Spool
 
 
 class Timeline:
-    def __init__(self, channel: Channel, spool: Spool, fit: Fitter, left_out: LeftOut) -> None:
+    def __init__(self, channel: Channel, spool: Spool, fit: Fitter, left_out: LeftOut,
+                 attachments: Attachments) -> None:
         """Reads the messages once, for the facts that the lines before them need."""
         self._channel = channel
         self._spool = spool
         self._fit = fit
+        self._attachments = attachments
         self._left_out = left_out
         self.first_writes: dict[str, int] = {}  # The time of each sender's first message.
         self.authors: set[str] = set()  # These users have written or reacted.
@@ -75,7 +78,8 @@ class Timeline:
     def _message(self, x: Message, marks: Object) -> Iterator[Object]:
         self._left_out.update(x.losses)
         data = self._fit.data(x.custom, "messages")
-        if not x.text and not data:
+        text, files = self._content(x)
+        if not text and not files and not data:
             self._left_out["messages without content, with their reactions and pins"] += 1
             return
         if x.root and x.root not in self._roots:
@@ -84,7 +88,7 @@ class Timeline:
         start = len(self._times) + 1
         first = filled(marks | {"data": data, "edited": x.is_edited, "reply_to": self._quote(x),
                                 "reactions": self._reactions(x)})
-        for part in self._parts(x) if x.text else [{"kind": "imported"}]:
+        for part in self._parts(x, text, files) if text or files else [{"kind": "imported"}]:
             place = self._fit.reply(self._roots[x.root], self._replies) if x.root else {}
             place["apart"] = x.is_apart and "thread" in place and "mention_all" not in first
             yield self._line(x.time, {"sender": f"id:{x.sender}"} | part | place | first)
@@ -92,6 +96,19 @@ class Timeline:
         if x.id in self._referred:
             self._numbers[x.id] = range(start, len(self._times) + 1)
             self._roots.setdefault(x.id, self._roots.get(x.root, start))
+
+    def _content(self, x: Message) -> tuple[str, list[Object]]:
+        """Files are downloaded only here, so those of withheld messages never are."""
+        lines, files = [], []
+        for y in x.content:
+            if isinstance(y, str):
+                lines.append(y)
+            elif file := self._attachments.of(y, f"message {x.id!r} in {self._channel.id!r}"):
+                lines.append(y.caption)
+                files.append(file)
+            else:
+                lines.append(y.line)
+        return "\n".join(filter(None, lines)), files
 
     def _line(self, time: int, fields: Object) -> Object:
         self._times.append(time)
@@ -110,13 +127,13 @@ class Timeline:
         self._left_out["reactions whose users the export does not name"] += unnamed
         return self._fit.reactions(shown)
 
-    def _parts(self, x: Message) -> Iterator[Object]:
+    def _parts(self, x: Message, text: str, files: list[Object]) -> Iterator[Object]:
         """The export names the mentioned users, and the text has @ with their names."""
         users = [y for y in map(self._spool.users.__getitem__, x.mentions) if not y.is_foreign]
         self._left_out["mentions of users outside of the team"] += len(x.mentions) - len(users)
         by_name = {f"@{y.name or y.id}": y.id for y in users if (y.name or y.id).isprintable()}
         names = "|".join(map(re.escape, sorted(by_name, key=len, reverse=True)))
-        spans = [{"user": f"id:{by_name[y[0]]}", "offset": len(x.text[:y.start()].encode()),
+        spans = [{"user": f"id:{by_name[y[0]]}", "offset": len(text[:y.start()].encode()),
                   "length": len(y[0].encode())}
-                 for y in re.finditer(rf"(?<![\w/])({names})(?!\w)", x.text)] if names else []
-        return self._fit.parts(x.text, (f"id:{y.id}" for y in users), spans)
+                 for y in re.finditer(rf"(?<![\w/])({names})(?!\w)", text)] if names else []
+        return self._fit.parts(text, (f"id:{y.id}" for y in users), spans, files)
