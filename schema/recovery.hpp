@@ -54,6 +54,10 @@ struct review_finding {
     erased_file,
     erased_messages,
     deleted_tenant,
+    narrowed_key,
+    webhook,
+    suspended_tenant,
+    cancelled_deletion,
   };
 
   kind what = kind::api_key;

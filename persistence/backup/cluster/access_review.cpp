@@ -73,13 +73,22 @@ private:
     for (auto seq : order->wipe.seqs)
       what += (what.empty() ? in_hex(order->conversation) + " " : ",") + std::to_string(seq);
     for (auto user : order->wipe.users)
-      what += (what.empty() ? "of user " : ",") + in_hex(user);
+      what += (what.empty() ? "of user id:" : ",id:") + in_hex(user);
     if (!what.empty())
       erasures[x.key] = {finding_kind::erased_messages, {}, what};
   }
 
   row_map changed_;
 };
+
+/// A restore pauses webhooks until its takeover, so the later state may have one switched off.
+bool has_lost_access(const webhook& x, const cluster_settings& later) {
+  auto now = std::ranges::find(later.webhooks, x.id, &webhook::id);
+  if (now == later.webhooks.end())
+    return true;
+  auto is_paused = std::ranges::count(later.operations.takeover.paused_webhooks, x.id) != 0;
+  return now->url != x.url || now->secret != x.secret || (now->off && !x.off && !is_paused);
+}
 
 class access_comparison {
 public:
@@ -98,7 +107,7 @@ public:
       else if (at.bytes()[1] == tenant_row)
         compare_tenants(value.bytes(), later_bytes);
       else if (at == keys::settings({0}) && !later_bytes.empty())
-        compare_operators(decode_settings(value.bytes()), decode_settings(later_bytes));
+        compare_settings(decode_settings(value.bytes()), decode_settings(later_bytes));
     }
     for (auto& [at, value] : later) // Each shard has all bans.
       if (shard.value == 0 && at.bytes()[1] == banned_file_row && !then.contains(at))
@@ -106,12 +115,15 @@ public:
   }
 
 private:
-  void compare_operators(const settings_ptr& then, const settings_ptr& later) {
+  void compare_settings(const settings_ptr& then, const settings_ptr& later) {
     if (!then || !later)
       return;
     for (auto& x : then->operations.operators)
       if (std::ranges::count(later->operations.operators, x.hash, &operator_key::hash) == 0)
         out_.insert({finding_kind::operator_key, {}, x.name, x.hash});
+    for (auto& x : then->webhooks)
+      if (has_lost_access(x, *later))
+        out_.insert({finding_kind::webhook, {}, std::to_string(x.id.value)});
   }
 
   void compare_tenants(std::string_view then, std::string_view later) {
@@ -120,8 +132,16 @@ private:
     auto is_deleted = [](const record::tenant& x) {
       return x.state == wire::tenant_state::deleting;
     };
-    if (before && !is_deleted(*before) && (!after || is_deleted(*after)))
+    if (!before || is_deleted(*before))
+      return;
+    if (!after || is_deleted(*after))
       out_.insert({finding_kind::deleted_tenant, {}, before->name});
+    else if (before->delete_at != 0
+             && (after->delete_at == 0 || after->delete_at > before->delete_at))
+      out_.insert({finding_kind::cancelled_deletion, {}, before->name});
+    else if (after->state == wire::tenant_state::suspended
+             && (before->state != after->state || before->delete_at != after->delete_at))
+      out_.insert({finding_kind::suspended_tenant, {}, before->name});
   }
 
   /// Only the deletion of a tenant removes an account's row. Undoing that, or a closing, may be the
@@ -137,8 +157,11 @@ private:
       return;
     }
     for (auto& x : before->keys)
-      if (std::ranges::count(after->keys, x.token_hash, &record::api_key::token_hash) == 0)
+      if (auto now = std::ranges::find(after->keys, x.token_hash, &record::api_key::token_hash);
+          now == after->keys.end())
         out_.insert({finding_kind::api_key, user, x.name, x.token_hash});
+      else if ((x.scopes & ~now->scopes) != 0)
+        out_.insert({finding_kind::narrowed_key, user, x.name});
     if (!before->password_hash.empty() && before->password_hash != after->password_hash)
       out_.insert({finding_kind::password, user, {}, before->password_hash, after->password_hash});
     if (after->locked_until > before->locked_until
@@ -252,9 +275,20 @@ bool can_revoke(const review_finding& x) {
 }
 
 std::string_view word_of(review_finding::kind x) {
-  constexpr std::array<std::string_view, 10> words{
-    "api-key",       "operator",       "password",    "device",          "lock",
-    "service-token", "closed-account", "erased-file", "erased-messages", "deleted-tenant"};
+  constexpr std::array<std::string_view, 14> words{"api-key",
+                                                   "operator",
+                                                   "password",
+                                                   "device",
+                                                   "lock",
+                                                   "service-token",
+                                                   "closed-account",
+                                                   "erased-file",
+                                                   "erased-messages",
+                                                   "deleted-tenant",
+                                                   "narrowed-key",
+                                                   "webhook",
+                                                   "suspended-tenant",
+                                                   "cancelled-deletion"};
   auto at = static_cast<size_t>(x);
   return at < words.size() ? words[at] : "unknown";
 }

@@ -275,6 +275,13 @@ status verify_state(const stored_backup& x, const std::filesystem::path& scratch
   return done;
 }
 
+/// Returns true if the newest shipment needs another key. The failure is then the verifier's.
+bool has_outdated_key(const stored_backup& x) {
+  shipment unused;
+  return !x.changes.empty()
+         && shipments::read(*x.target, x.changes.back(), unused).code == ec::forbidden;
+}
+
 } // namespace
 
 status load_shards(const stored_backup& from, const restore_site& to, frame& settings) {
@@ -353,7 +360,8 @@ status verify_backup(backup_target& in, const restore_wish& wish,
   if (done.ok())
     done = verify_state(out, scratch, chosen());
   // The verifying program may lack the right to write there.
-  if (is_damage_in_backup(done) && !wish.names_time() && out.path.backup_time != 0)
+  if (is_damage_in_backup(done) && !wish.names_time() && out.path.backup_time != 0
+      && !has_outdated_key(out))
     (void)shipments::note_damage(in, out.live, done.text);
   return done;
 }

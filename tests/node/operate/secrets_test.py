@@ -2,6 +2,7 @@
 """Secrets change while clients write. PARLEY_LONG adds wrong orders, and nodes that come late."""
 import contextlib
 import pathlib
+import re
 import secrets
 import shutil
 import tempfile
@@ -127,8 +128,9 @@ class Case(unittest.TestCase):
     def assert_whole(self, chain: Chain, node: Node) -> None:
         self.assertEqual(chain.restored_at(node), list(range(len(chain.acknowledged))))
 
-    def restored(self, *keys: Keys) -> Node:
-        return Node(*self.s3, "--restore", self.target, *self.key("backup", *keys))
+    def restored(self, *keys: Keys, before: str = "") -> Node:
+        return Node(*self.s3, "--restore", self.target, *self.key("backup", *keys),
+                    *(("--restore-before", before) if before else ()))
 
 
 class InACluster(Case):
@@ -181,7 +183,10 @@ class InACluster(Case):
         self.assertEqual(deployment(away), identity)
         self.assertEqual((send_once(away, ada), send_once(away, service(away))), sent)
         self.assert_whole(chain, away)
-        with self.restored(OLD) as older, self.restored(NEW) as newer:
+        with self.assertRaisesRegex(AssertionError, "has another key") as refusal:
+            self.restored(OLD)
+        before = re.findall(r"a time before ([^;]+);", str(refusal.exception))[0]
+        with self.restored(OLD, before=before) as older, self.restored(NEW) as newer:
             self.assertEqual(chain.restored_at(older), backed_up)
             self.assertGreater(len(chain.restored_at(newer)), len(backed_up))
             self.assertEqual(send_once(newer, service(newer)), sent[1])
@@ -259,6 +264,7 @@ class OnOneNode(Case):
 
         refusal = self.verify([OLD]).stderr
         self.assertIn("both keys", refusal)
+        self.assertEqual(list(pathlib.Path(self.target).glob("damaged/chain-*")), [])
         for said in self.verify([OLD], "--moment", refusal.split()[-1]), self.verify([NEW, OLD]):
             self.assertEqual(said.returncode, 0, said.stderr)
         insist(node, "backup", "create", "--cluster")

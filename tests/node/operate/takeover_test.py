@@ -233,6 +233,36 @@ class GoingBack(Case):
         for token, path in (kept, "/v1/users"), (gone, "/v1/me"):
             self.assertEqual(request(node, "GET", path, None, token).status, 200)
 
+    def test_lost_scopes_webhooks_and_the_states_of_tenants_are_listed(self) -> None:
+        original = self.begin(self.node())
+        key = add_key(original, "configure")
+        setup = self.place / "setup.toml"
+
+        def set_scopes(*scopes: str) -> None:
+            setup.write_text(f'[keys."shop/bot"]\nscopes = {list(scopes)}\n')
+            original.ctl("apply", str(setup))
+
+        def put(tenant: str, **fields: object) -> None:
+            succeed(original, "PUT", f"/v1/tenants/{tenant}", fields, key)
+        set_scopes("send", "configure")
+        _, removed = (original.operate("POST", "webhooks", {"pull": True}).json["id"]
+                      for _ in range(2))
+        put("unchanged", suspended=True)
+        put("north")
+        put("west", delete_after_days=1)
+        moment = self.ship(original, "early")
+        set_scopes("send")
+        original.ctl("webhook", "remove", str(removed), "--yes")
+        put("north", suspended=True)
+        put("west", suspended=False)
+        self.ship(original, "later")
+        original.kill()
+
+        node = self.node(*self.restore_as("takeover"), "--restore-moment", in_utc(moment))
+        self.assertEqual({(x["what"], x["name"]) for x in node.ctl("backup", "review")["undone"]},
+                         {("narrowed-key", "bot"), ("webhook", str(removed)),
+                          ("suspended-tenant", "north"), ("cancelled-deletion", "west")})
+
     def test_timers_fire_again_with_their_ids_and_the_restore_is_told_on_request(self) -> None:
         original = self.begin(self.node())
         everything, of_restores = (self.enterContext(Receiver()) for _ in range(2))

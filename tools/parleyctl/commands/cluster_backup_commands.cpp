@@ -383,7 +383,10 @@ int take_over(const options& how, const backup_words& words) {
     confirm(
       "This deployment replaces the one whose backup it was restored from. The nodes of that"
       " one exit"
-      " and cannot start again. Webhooks, push apps and the schedule of backups resume here.\n",
+      " and cannot start again. Webhooks, push apps and the schedule of backups resume here.\n"
+      "Everything that the other one has written since that backup is lost, and the keys and"
+      " passwords that it has revoked work again. To keep what it has shipped, restore into an"
+      " empty directory with --restore-as takeover instead.\n",
       words.yes);
   node.ask(admin::give_command{admin::every_shard{},
                                change_operations{change_operations::verb::take_over}});

@@ -38,7 +38,8 @@ bool may_delete(const settings_ptr& settings, time_us now) {
   if (!settings || settings->operations.restored_from == 0)
     return true;
   auto took_over = settings->operations.takeover.done;
-  return took_over != 0 && now >= took_over + grace.count();
+  return took_over != 0 && settings->operations.unreviewed.empty()
+         && now >= took_over + grace.count();
 }
 
 } // namespace
