@@ -40,8 +40,9 @@ class ScheduledDeletion(Tenants):
             at = shown["delete_at"] / 1e6
             self.assertEqual((shown["state"], round((at - time.time()) / DAY)), ("suspended", days))
         self.assertNotIn("delete_at", self.put(cancelled, suspended=False))
-        self.refused("malformed", self.key, f"PUT tenants/{cancelled.tenant}",
-                     {"delete_after_days": 3651})
+        for days in 0, 3651:
+            self.refused("malformed", self.key, f"PUT tenants/{later.tenant}",
+                         {"delete_after_days": days})
 
         self.restart_days_later(3)
         self.wait_until_deleted(due.tenant)

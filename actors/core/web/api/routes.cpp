@@ -974,7 +974,7 @@ constexpr route table[]{
    .does = "Creates, suspends or resumes a tenant, or schedules its deletion",
    .member = "put_tenant",
    .body = "suspended? delete_after_days?",
-   .handle = ask_request,
+   .handle = put_tenant,
    .example = R"({"suspended": false})"},
   {.method = "GET",
    .path = "/v1/tenants/{tenant}",
