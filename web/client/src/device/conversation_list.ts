@@ -72,8 +72,9 @@ export class ConversationList {
     if (!row)
       return;
     const read = Math.max(row.read, Math.min(seq, row.head));
-    const unread = read < row.head && !cached.some(x => x.seq <= read) ? row.unread : Math.min(row.unread,
-      cached.filter(x => x.seq > read && isInTimeline(x) && x.sender !== this.#session.identity.user).length);
+    const unread = Math.min(row.unread, row.head - read, cached.some(x => x.seq <= read)
+      ? cached.filter(x => x.seq > read && isInTimeline(x) && x.sender !== this.#session.identity.user).length
+      : row.unread);
     this.#set({ ...row, read, unread, mentions: Math.min(row.mentions, unread), unread_from: undefined });
   }
 
