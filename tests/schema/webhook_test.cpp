@@ -73,13 +73,18 @@ BOOST_AUTO_TEST_CASE(golden_bytes_of_places) {
 }
 
 BOOST_AUTO_TEST_CASE(golden_bytes_of_an_event) {
-  auto bytes = encode(stored_event{event_type::user_away, 2, {{"user", "ada"}}, 422, 3});
+  stored_event event{event_type::user_away, 2, {{"user", "ada"}}, 422, 3};
+  std::string numbers = "1700a60100000000 0200000000000000 0300000000000000 ";
+  std::string facts = "0100000042030000 000000000c000000 0000000002000100 "
+                      "0000000000000000 0600000000000000 010000002f000000 0400000002000300 "
+                      "0100000000000000 0000000000000000 090000002a000000 0900000022000000 "
+                      "0000000000000000 7573657200000000 6164610000000000";
+  frame of_0_4_0{testing::bytes_in("0000000012000000 0000000003000100 " + numbers + facts)};
+  BOOST_TEST(encode(*decode_stored_event(of_0_4_0.bytes())).bytes() == encode(event).bytes());
+  event.timer = 5;
+  auto bytes = encode(event);
   BOOST_TEST(hex(bytes.bytes())
-             == "0000000012000000 0000000003000100 1700a60100000000 0200000000000000 "
-                "0300000000000000 0100000042030000 000000000c000000 0000000002000100 "
-                "0000000000000000 0600000000000000 010000002f000000 0400000002000300 "
-                "0100000000000000 0000000000000000 090000002a000000 0900000022000000 "
-                "0000000000000000 7573657200000000 6164610000000000");
+             == "0000000013000000 0000000004000100 " + numbers + "0500000000000000 " + facts);
   BOOST_TEST(encode(*decode_stored_event(bytes.bytes())).bytes() == bytes.bytes());
 }
 

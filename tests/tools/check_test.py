@@ -69,6 +69,7 @@ class ThisTree(unittest.TestCase):
         run = {path for x in self.tests for path in x.files}
         by_hand = {f"tests/packaging/{x}_test.py"
                    for x in ("controller", "helm", "image", "server")}
+        by_hand.add("web/native/hermes/engine.test.ts")  # In ./check --sdks.
         kinds = ["tests/*_test.cpp", "tests/*_test.py", "*.test.ts"]
         self.assertEqual([x for x in self.paths if changes.matches(x, kinds)
                           and x not in run | by_hand and (ctest.ROOT / x).exists()], [])

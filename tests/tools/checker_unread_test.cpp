@@ -54,10 +54,10 @@ BOOST_AUTO_TEST_CASE(with_an_event) {
   BOOST_TEST(miscounts(with(lively(), {says(bob, 4, 1, 2)})) == 1u);
 }
 
-BOOST_AUTO_TEST_CASE(with_an_own_message) {
+BOOST_AUTO_TEST_CASE(beyond_an_own_message_that_may_count_or_not) {
   auto late_reply = with(lively(), {sends(bob, 1), stored(bob, 1, 5), gets(ada, 5, bob, 1)});
-  BOOST_TEST(miscounts(with(late_reply, {says(bob, 5, 1, 1)})) == 0u);
-  BOOST_TEST(miscounts(with(late_reply, {says(bob, 5, 1, 2)})) == 1u);
+  BOOST_TEST(miscounts(with(late_reply, {says(bob, 5, 1, 1), says(bob, 5, 1, 2)})) == 0u);
+  BOOST_TEST(miscounts(with(late_reply, {says(bob, 5, 1, 0), says(bob, 5, 1, 3)})) == 2u);
 }
 
 BOOST_AUTO_TEST_CASE(with_what_was_read) {

@@ -53,7 +53,7 @@ unread::sum unread::count(const claim& x) const {
   for (auto seq = std::max(x.read + 1, base_); seq <= x.head && seq < end; ++seq) {
     auto [at, author] = places_[seq - base_];
     if (at == place::counts && author == x.user)
-      continue;
+      at = place::either;
     (seq < kept_from_ ? all.either : all.counting) += at == place::counts;
     all.either += at == place::either;
     all.unknown += at == place::unknown;

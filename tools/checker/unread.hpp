@@ -11,7 +11,8 @@ namespace parley::checker {
 /// Which places of one conversation count as unread, and whether the node's counts
 /// are right. Used by `checker` only.
 ///
-///   others' messages count; own messages, events and changes of messages do not
+///   messages count; events and changes of messages do not
+///   an own message may count or not, because a pushed count may be too large
 ///   a message may count or not once somebody has asked to recall or hide it, or it may expire
 ///
 /// What is said of a head that the clients have not come to waits until they have; a

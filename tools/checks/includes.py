@@ -40,7 +40,7 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
     **{folder: (CORE, set()) for folder in CORE - {"schema"}},
     # It shows the table of requests that sessions take.
     "actors/core/web": ({"schema", "actors/core/net", "actors/core/session", "actors/core/web",
-                         "actors/core/access"}, {"nlohmann"}),
+                         "actors/core/access", "actors/core/telemetry"}, {"nlohmann"}),
     "actors/core/webhooks": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/webhooks"},
                              {"nlohmann"}),
     "actors/core/push": (CORE | {"actors/core/mail", "actors/core/web", "actors/core/push"},

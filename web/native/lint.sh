@@ -3,5 +3,5 @@
 set -eu
 cd "$(dirname "$0")/.."
 test/tsc.sh -p native/tsconfig.screens.json
-test/tsc.sh -p native/hermes
+test/tsc.sh -p native/tsconfig.hermes.json
 node_modules/.bin/eslint native

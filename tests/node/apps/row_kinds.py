@@ -104,7 +104,7 @@ OF_SHARDS = {
 
 # These are all Kind(OWN, BLANK). The entries of Raft's log lose their words when it is cut.
 OF_RAFT = {"h", "l index", "s", "i", "x"}
-OF_NODES = {"f", "a", "n", "c", "r", "b", "w", "m", "p", "d", "e", "t"}
+OF_NODES = {"f", "a", "n", "c", "r", "b", "w", "m", "p", "d", "e", "t", "o"}
 
 # The fields of record.capnp that a move keeps, perhaps by other means, and those that it leaves.
 FIELDS = {

@@ -173,8 +173,10 @@ class RealRows(Transfers, Tenants):
                          {x for x, kind in self.tried.items() if kind.erasure is Erasure.GONE})
         self.node.ctl("--timeout", "60", "erase", "user", self.user().name, "--yes")  # It compacts.
         self.node.kill()
+        audited = f"outcome=done tenant={WORD}".encode()  # The audit log names a deleted tenant.
         self.assertEqual([x.name for x in pathlib.Path(self.node.place.name).rglob("*")
-                          if x.is_file() and WORD[2:-1].encode() in x.read_bytes()], [])
+                          if x.is_file()
+                          and WORD[2:-1].encode() in x.read_bytes().replace(audited, b"")], [])
 
 
 class RowsOfACluster(ClusterApp):

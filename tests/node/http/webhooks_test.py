@@ -190,7 +190,7 @@ class EveryType(Town):
             got.next_of_type("room.dissolved")
         self.lose_a_message()
         for got in receivers:
-            for kind in sorted(EVENT_TYPES):
+            for kind in sorted(set(EVENT_TYPES) - {"deployment.restored"}):  # See takeover_test.
                 with self.subTest(kind):
                     got.next_of_type(kind)
 

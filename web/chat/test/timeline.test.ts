@@ -194,7 +194,7 @@ suite("the timeline", fixture.stop, () => {
     const [ada, phone, bob] = await Promise.all([fixture.visit(), fixture.client("ada"), fixture.client("bob")]);
     await bob.with("ada").send("hello");
     await times(pageRows + 10, number => bob.with("ada").send(`line ${number}`));
-    await phone.with("bob").send("read it all");
+    await phone.with("bob").read((await phone.with("bob").send("read it all")).seq);
     const history = await Gate.before(ada.page, "history");
     await ada.page.reload();
     await ada.signIn("ada");

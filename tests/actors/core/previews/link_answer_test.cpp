@@ -19,7 +19,7 @@ struct begun_page {
 };
 
 BOOST_FIXTURE_TEST_CASE(reading_ends_with_the_head_also_byte_by_byte, begun_page) {
-  for (auto x : std::string_view{"<script>'</head>'</script></head"})
+  for (auto x : std::string_view{"<title>a</title><script>'</head>'</script></head"})
     BOOST_TEST(answer.take_body({&x, 1}));
   BOOST_TEST((answer.outcome(false) == preview_outcome::failed));
   BOOST_TEST(!answer.take_body(">"));

@@ -28,7 +28,7 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
   const [lines, setLines] = useState<{ text: string; expires?: number }[]>([]);
   const shown = useUnexpired(lines);
   const announced = useRef<unknown>();
-  useLayoutEffect(() => chat.on("message", async message => {
+  useLayoutEffect(() => chat.on("message", message => {
     const { sender, seq, expires } = message;
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
@@ -39,11 +39,12 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
     if (surface.layout === "chat" ? conversation !== open : surface.layout === "list") // Another element has it.
       return;
     const profile = session.people.profile(sender) ?? session.people.reloadProfile(sender);
-    await (announced.current = Promise.allSettled([announced.current, profile]).then(() => {})); // In their order.
-    const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
-    const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");
-    setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
-    alert?.({ author, text, conversation, seq, inSight });
+    announced.current = Promise.allSettled([announced.current, profile]).then(() => { // In the order of arrival.
+      const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
+      const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");
+      setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
+      alert?.({ author, text, conversation, seq, inSight });
+    });
   }), [open]);
   return (
     <div class="offscreen" role="log" aria-live="polite">{shown.map(line => <p key={line}>{line.text}</p>)}</div>

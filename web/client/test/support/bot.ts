@@ -26,7 +26,7 @@ export interface Target {
 
 interface WireFrame {
   id?: number;
-  send?: { to: string; counter: number; text: string };
+  send?: { to: string; counter: number; text: string; unseen_from?: number };
   sent?: { seq: number };
 }
 
@@ -51,6 +51,7 @@ export function tapped(open: OpenSocket, user: string, report: Report): OpenSock
             const conversation = send.to.startsWith("@") ? chatOf(user, send.to) : send.to;
             sends.set(id, { conversation, counter: `${send.counter}` });
             report({ what: "invoked", ...sends.get(id)!, text: send.text });
+            report({ what: "reads", conversation, seq: (send.unseen_from ?? 1) - 1 }); // What its author saw.
           }
         inner.send(text);
       },
