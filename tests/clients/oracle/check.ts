@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 
 import { getOrAdd } from "../../../web/client/src/util/basics.js";
 import { timeout, until } from "../../../web/test/wait.js";
-import { compareFields, compareLists, compareTimelines } from "./differences.js";
+import { compareFields, compareLists, compareTimelines, withExpirable } from "./differences.js";
 import { Phone } from "./phone.js";
 import type { Stage } from "./step.js";
 import type { ApiRecord, Conversation } from "./world.js";
@@ -101,7 +101,7 @@ export class Check {
     for (const conversation of world.conversations) {
       const { id: to, label } = conversation;
       const row = rows.find(x => x.conversation === to)!;
-      const [timeline, pins] = [await world.timeline(conversation), await world.pins(conversation)];
+      const [timeline, pins] = [withExpirable(await world.timeline(conversation)), await world.pins(conversation)];
       const mayLack = row.last_seq || phone.settings.maxBacklog || phone.uncached.has(conversation);
       const from = mayLack ? Infinity : Math.max(row.first_seq, seqOfLast(enough, timeline));
       await phone.client.call("window", { to, size: 200 });

@@ -31,6 +31,12 @@ function essenceOf(x: WindowRow | ApiRecord, reacted: string[] = [], file?: stri
   };
 }
 
+/** A message that was recalled before its time has no `expired` in the API, but a cache still drops it at that time. */
+export function withExpirable(api: ApiRecord[]): ApiRecord[] {
+  const timer = api.find(x => x.event_kind === "disappearing_changed")?.seq ?? Infinity;
+  return api.map(x => x.type === "tombstone" && x.seq > timer ? { ...x, expired: true } : x);
+}
+
 /** The device must have all messages from its first one on, and at least those from the seq `from` on. */
 export function compareTimelines(where: string, device: WindowRow[], api: ApiRecord[], from: number): string[] {
   const expired = new Set(api.filter(x => x.expired).map(x => x.seq)); // A device need not keep their tombstones.
