@@ -74,11 +74,11 @@ suite("a phone", () => Promise.all([node.remove(), rm(folder, { recursive: true 
     for (let made = 0; made < 260; made += 20)
       await Promise.all(Array.from({ length: 20 }, () => createRoom(ada, bob)));
     await bob.send(ada, "one");
-    const { conversation } = await bob.send(ada, "two");
+    await bob.send(ada, "two");
     const store = await kinds.SQLite(stores, ada.name);
     const chat = open(proxy.url, { user: ada.name, login: () => ({ jwt: ada.jwt }), store });
     await becomes(async () =>
-      [(await store.read("list")).length, (await store.read("messages", conversation)).length], [261, 2]);
+      [(await store.read("list")).length, (await store.read("messages", chat.with(bob.name).id)).length], [261, 2]);
     proxy.goDown();
     await until(() => chat.state.name === "offline");
     const view = chat.with(bob.name).view();
