@@ -20,6 +20,7 @@ suite("messages", fixture.stop, () => {
     await ada.sees(".text", "<i>");
     assert.equal(await ada.page.getAttribute(".text a", "href"), "https://example.org/a_(b)");
 
+    await becomes(() => toAda.unread, 1); // The reaction reads only what has arrived.
     await toAda.react(1, "🚀");
     await ada.act("hello", "react");
     await ada.field("findEmoji").fill("rocket");
