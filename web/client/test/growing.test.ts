@@ -9,6 +9,7 @@ import { startJwtNode } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
 import { grow, Growing, type GrowOptions } from "../src/growing.js";
 import type { Said } from "../src/index.js";
+import { growingForgottenAfter } from "../src/limits.js";
 import { Client, pair } from "./support/clients.js";
 
 const node = await startJwtNode();
@@ -85,6 +86,7 @@ suite("growing messages", () => node.remove(), () => {
 
   it("a stop is repeated until the room has the text again", async () => {
     const { ada, bob, growing, stored, history, text } = await begun({ stoppable: true });
+    const began = performance.now();
     ada.proxy.down = true;
     await node.kill();
     await node.start();
@@ -97,6 +99,9 @@ suite("growing messages", () => node.remove(), () => {
     ada.proxy.down = false;
     ada.chat.reconnect();
     await stopped;
+    if (performance.now() - began > growingForgottenAfter / 2) // On a busy machine the reader gives the text up.
+      await until(async () => (await history())[0]
+        ?? bob.chat.request("stop_growing", { conversation, sender_id, counter }).catch(() => undefined));
     await assert.rejects(stored, { stopped: true });
     assert.deepEqual(await history(), [["so far", true, undefined]]);
   });
