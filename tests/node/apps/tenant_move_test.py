@@ -51,6 +51,25 @@ class Moves(Transfers, Tenants):
         self.send(tom.token, self.room_of(tom, ada), "Chess at four")
         self.send(tom.token, f"@{ada.name}", "Well done")
 
+    def test_the_files_of_two_services_move_with_a_run_for_each_key(self) -> None:
+        self.new_node()
+        ada = self.user_in("north", "7")
+        made = self.within("north", "PUT rooms/key:desk", {"title": "desk", "members": [ada.id]})
+        bot = add_key(self.node, *OF_ONE_TENANT, service="bot")
+        contents = [b"of the bot", b"of the shop", b"of the bot again"]
+        for key, content in zip((bot, self.key, bot), contents, strict=True):
+            file = {"name": "a", **self.does(key, "POST files", content, Parley_Tenant="north")}
+            self.does(key, f"POST conversations/{made['room']}/messages", {"file": file},
+                      Parley_Tenant="north")
+        lines = self.exported(*NORTH, "--files", "saved")
+
+        words = ("--tenant", "south", "--files", "saved")
+        self.assertIn("of these services: bot;", self.imports(lines, *words, status=1).stderr)
+        self.imports(lines, *words, key=bot)
+        route = "GET conversations/key:desk/messages"
+        self.assertEqual([self.within("south", f"{route}/{x['seq']}/file")
+                          for x in self.within("south", route)["messages"] if "file" in x], contents)
+
     def seen_by(self, who: User, labels: dict[str, str]) -> dict[str, Any]:
         result = {"me": self.does(who.token, "GET me")}
         for conversation, entry in self.listed(who.token).items():

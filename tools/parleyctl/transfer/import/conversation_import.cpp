@@ -3,6 +3,7 @@
 #include "schema/limits/apps.hpp"
 #include "tools/parleyctl/transfer/import/conversation_reader.hpp"
 #include "tools/parleyctl/transfer/import/node_check.hpp"
+#include "tools/parleyctl/transfer/import/service_files.hpp"
 #include "tools/parleyctl/transfer/local_file.hpp"
 #include "tools/parleyctl/transfer/profile_lookup.hpp"
 
@@ -194,6 +195,8 @@ private:
     auto file = hash_file(path);
     if (!file)
       throw failure_at(lines_.place().number, "cannot read the file " + path.string());
+    if (sender.is_other_service)
+      return *file;
     std::scoped_lock turn{
       all_.uploads[std::hash<std::string>{}(sender.name) % all_.uploads.size()]};
     node_session::outside of_tenant{node_, sender.is_outsider};
@@ -243,6 +246,9 @@ private:
       next_ = state.next;
       ended_ = state.ended;
     } catch (const refused& why) {
+      if (auto advice = advice_on_other_services(all_.plan);
+          why.code == ec::unknown_file && !advice.empty())
+        throw failure_at(line, advice);
       throw failure_at(
         line, (why.code == ec::conflict ? "conflict: " : "the node refuses this conversation: ")
                 + std::string{why.what()});

@@ -4,6 +4,7 @@
 #include "tools/parleyctl/transfer/import/conversation_import.hpp"
 #include "tools/parleyctl/transfer/import/node_check.hpp"
 #include "tools/parleyctl/transfer/import/policy_import.hpp"
+#include "tools/parleyctl/transfer/import/service_files.hpp"
 #include "tools/parleyctl/transfer/profile_lookup.hpp"
 #include "tools/parleyctl/transfer/scope_check.hpp"
 
@@ -103,7 +104,7 @@ void put_blocks(session_pool& pool, const import_plan& plan) {
 scopes scopes_to_act(const import_plan& plan) {
   scopes result = scope::none;
   for (auto& [marked, user] : plan.users)
-    if (user.acts())
+    if (user.acts() && !user.is_other_service)
       result |= user.is_service ? scope::send : scope::act;
   return result;
 }
@@ -151,11 +152,14 @@ int run_import(const options& how, const import_options& given) {
   auto plan = check_all(pool, given);
   for (auto& line : plan.left_out)
     std::fprintf(stderr, "left out %s\n", line.c_str());
+  if (auto advice = advice_on_other_services(plan); given.only_check && !advice.empty())
+    std::fprintf(stderr, "%s\n", advice.c_str());
   if (given.only_check)
     return print_import(how, plan, false);
   try {
     put_policy(pool.one(), plan);
     put_users(pool, plan, false);
+    upload_own_files(pool.one(), plan);
     put_conversations(pool, plan);
     put_blocks(pool, plan);
     put_users(pool, plan, true);

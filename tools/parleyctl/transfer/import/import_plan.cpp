@@ -1,5 +1,6 @@
 #include "tools/parleyctl/transfer/import/import_plan.hpp"
 
+#include "schema/app_ids.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/json/text.hpp"
 #include "schema/limits/additions.hpp"
@@ -195,6 +196,8 @@ private:
     for (auto path = x.paths.begin(); auto file : x.files()) {
       ++plan_.file_count;
       note(sender.file_at);
+      if (!x.sender.starts_with(app_id_mark) && sender.defined_at == 0)
+        sender.files.push_back(plan_.files / *path);
       check_file(plan_.files / *path++, file);
     }
   }

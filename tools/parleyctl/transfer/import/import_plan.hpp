@@ -25,10 +25,12 @@ struct planned_user {
   size_t chats = 0;
   size_t blocks = 0;
   bool is_outsider = false;
+  std::vector<std::filesystem::path> files; ///< Of a user who may be a service.
 
   // These fields come from the node.
   std::string name;
   bool is_service = false;
+  bool is_other_service = false; ///< The import has no API key of it.
 
   /// Whether requests must be made in the user's name.
   bool acts() const noexcept {

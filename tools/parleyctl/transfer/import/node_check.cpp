@@ -14,14 +14,13 @@ namespace {
 
 using user_entry = std::pair<const std::string, planned_user>;
 
-void check_service(const user_entry& entry, const node_access& own, wrong_lines& wrong) {
+void check_service(user_entry& entry, const node_access& own, wrong_lines& wrong) {
   auto& [marked, user] = entry;
   if (user.defined_at != 0)
     wrong.add(user.defined_at, marked + " is a service on the node, and takes no user line");
   if (user.block_at != 0)
     wrong.add(user.block_at, marked + " is a service, and blocks nobody");
-  if (user.file_at != 0 && marked != own.service)
-    wrong.add(user.file_at, marked + " is a service: only its own API key can upload its files");
+  user.is_other_service = marked != own.service;
 }
 
 void check_person(const user_entry& entry, bool exists, tenancy where, wrong_lines& wrong) {
