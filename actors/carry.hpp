@@ -159,6 +159,8 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
     hand_to_notifier(to, std::move(what.pushes));
   for (auto& x : what.previews)
     to.previews->take(std::move(x));
+  for (auto& x : what.erasures)
+    caf::anon_send(to.purger, std::move(x));
   if (!what.outcomes.empty())
     hand_to_queries(to, std::move(what.outcomes));
   to.hashes_waiting += what.hashes.size();

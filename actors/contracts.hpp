@@ -103,6 +103,8 @@ using purger_actor = caf::typed_actor<
   caf::reacts_to<peer_message>,
   // How far the leaders have applied their logs; what became of a file.
   caf::reacts_to<rows>, caf::reacts_to<outcome>,
+  // An inbox needs a purge on all nodes; the AdminReply to that; time to ask again (to itself).
+  caf::reacts_to<erasure_job>, caf::reacts_to<frame>, caf::reacts_to<overdue>,
   // Looks again (to itself).
   caf::reacts_to<tick>>;
 

@@ -7,7 +7,7 @@ parley_library(parley_persistence)
 parley_unit(parley_persistence store *.cpp backup/*.cpp backup/node/*.cpp files/*.cpp raft/*.cpp)
 parley_unit(parley_persistence rocks log/*.cpp rocks/*.cpp)
 target_link_libraries(parley_persistence
-  PUBLIC parley_schema PRIVATE RocksDB::rocksdb Raft::raft PkgConfig::ISAL OpenSSL::Crypto)
+  PUBLIC parley_schema PRIVATE RocksDB::rocksdb Raft::raft PkgConfig::ISAL PkgConfig::LZ4 OpenSSL::Crypto)
 
 # Objects in a directory or in S3, and the cluster backups that consist of them.
 parley_library(parley_objects objects/*.cpp backup/cluster/*.cpp)

@@ -32,6 +32,9 @@ public:
   /// Makes all rows durable that were written behind. Blocks until they are.
   virtual status flush_all() const = 0;
 
+  /// Like begin_purge(), but for all rows. It leaves the purge notes as they are.
+  virtual std::unique_ptr<store_purge> begin_full_purge() const = 0;
+
   /// Returns true while compactions are so far behind that no tail should be ingested.
   virtual bool is_behind() const = 0;
 

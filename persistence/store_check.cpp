@@ -41,6 +41,9 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'4', is_a<record::counter>},
   {'5', is_a<record::list_totals>},
   {'6', is_a<record::counter>},
+  {'7', is_a<record::usage>},
+  {'8', is_a<record::counter>},
+  {'9', [](std::string_view) { return false; }},
   {'E', is_a<record::evidence>},
   {'F', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
   {'G', is_a<record::key_log_entry>},
@@ -113,6 +116,7 @@ constexpr std::pair<char, decoder> node_decoders[] = {
   {'r', is_a<record::counter>},
   {'t', is_a<record::counter>},
   {'w', is_a<record::counter>},
+  {'z', is_a<record::counter>},
 };
 
 bool decodes(std::span<const std::pair<char, decoder>> known, char kind, std::string_view value) {

@@ -6,9 +6,11 @@
 
 namespace parley {
 
-/// Takes off the disk every value that was overwritten or deleted before it began.
+/// Takes off the disk the values that were overwritten or deleted before it began: those of Raft's
+/// log, and those of each owner with a purge mark since the last purge (schema/keys.hpp).
 ///
-///   wait for older snapshots -> flush -> rewrite all files -> wait until the old ones are deleted
+///   wait for older snapshots -> flush -> rewrite their files -> wait until the old ones are
+///   deleted
 ///
 /// Copies of shards hold snapshots, and a backup holds files: it waits for both.
 class store_purge {

@@ -129,6 +129,7 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
       rooms @1;
       keys @2;
       tenants @3;
+      tenantTraffic @4;
     }
   }
 
@@ -182,6 +183,8 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
     # SHA-256 of a file that was erased, if one was.
     about @2 :Command.Subject;
     # Counts only without `purge`.
+    unkept @3 :List(Data) $sparse;
+    # SHA-256 of files that are deleted unless somebody keeps them.
   }
 
   enum Renew {
@@ -274,6 +277,8 @@ struct Command {
     # To the user `service`.
     revokeAccess @45 :RevokeAccess $as("revoke_access");
     # To a user, and only from nodes.
+    showUsage @46 :Text $as("show_usage") $member("month");
+    # To the owner of a tenant's rows. The month is YYYY-MM, or empty for the current one.
   }
   about @36 :Subject $byHand;
   # Of countErasures.

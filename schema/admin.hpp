@@ -67,9 +67,10 @@ struct give_command {
 /// Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its
 /// disk, once for each `purge`; ask again until they have.
 struct ask_erasure {
-  uint64_t purge = 0;     ///< Chosen at random after the order; 0: only ask.
-  std::string file{};     ///< SHA-256 of a file that was erased, if one was.
-  count_erasures about{}; ///< Counts only without `purge`.
+  uint64_t purge = 0;                ///< Chosen at random after the order; 0: only ask.
+  std::string file{};                ///< SHA-256 of a file that was erased, if one was.
+  count_erasures about{};            ///< Counts only without `purge`.
+  std::vector<std::string> unkept{}; ///< SHA-256 of files that go unless somebody keeps them.
 };
 
 enum class worker_order : uint16_t { rate, waiting, memory, handled, age, idle, open };
@@ -145,7 +146,7 @@ struct ask_steps {
 };
 
 struct list_entries {
-  enum class kind : uint16_t { users, rooms, keys, tenants };
+  enum class kind : uint16_t { users, rooms, keys, tenants, tenant_traffic };
 
   kind what = kind::users;
   std::string containing{};

@@ -1138,6 +1138,51 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Lists rooms by tags, type and member, the most recently active first.
     delivery @120 :DeliveryRequest $answer("delivery");
     # Tells how far a message has come on its way to a user, and which rule holds it back.
+    deleteConversation @121 :DeleteConversation $answer("change");
+    # Deletes a room or a direct chat permanently. This and the next five need the feature
+    # `lifecycle`.
+    exportUser @122 :ExportUser $answer("userExport");
+    # Reads one page of all that is stored about a user.
+    eraseUser @123 :ErasureRequest $answer("erasure");
+    # Closes an account, and erases its data from the disks of all nodes.
+    getErasure @124 :ErasureRequest $answer("erasure");
+    # Tells whether that is finished.
+    usage @125 :UsageRequest $answer("usage");
+    # Shows a tenant's usage in one month, by day.
+    putQuotas @126 :PutQuotas $answer("tenant");
+    # Replaces the quotas of a tenant.
+  }
+
+  struct DeleteConversation {
+    conversation @0 :Id;
+  }
+
+  struct ExportUser {
+    name @0 :Text $required $form("name");
+    page @1 :Data $sparse $optional;
+    # The `next` of the previous answer. Leave it out to get the first page.
+  }
+
+  struct ErasureRequest {
+    name @0 :Text $required $form("name");
+  }
+
+  struct UsageRequest {
+    tenant @0 :Text $required;
+    # The name of the tenant.
+    month @1 :Text $sparse $optional;
+    # A month in UTC, such as 2027-01. By default it is the current one.
+  }
+
+  struct PutQuotas {
+    tenant @0 :Text $required;
+    # The name of the tenant.
+    maxUsers @1 :UInt64 $optional $member("quotas.users");
+    # The greatest number of users. Without it, or with 0, there is no limit.
+    maxFileBytes @2 :UInt64 $optional $member("quotas.file_bytes");
+    # The greatest size of all files together.
+    maxMessagesPerMinute @3 :UInt32 $optional $member("quotas.messages_per_minute");
+    # The greatest rate of messages on each node.
   }
 
   struct TenantRequest {
@@ -1150,7 +1195,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The name of the tenant: up to 128 bytes.
     suspended @1 :Bool;
     # The tenant's users and bound keys are disconnected, and cannot log in.
-    deleteAfterDays @2 :UInt32 $optional;
+    deleteAfterDays @2 :UInt32 $optional $form("positive");
     # Suspends the tenant, and deletes it so many days from now. A request without it cancels that.
   }
 
@@ -2528,6 +2573,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     unreadThreads @75 :UnreadThreadsPage;
     activeRooms @76 :ActiveRooms;
     delivery @77 :Delivery;
+    userExport @78 :UserExport;
+    erasure @79 :Erasure;
+    usage @80 :Usage;
   }
 
   struct Tenant $json("Tenant") {
@@ -2541,6 +2589,67 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The number of users whom a deletion has reached so far. They follow the conversations.
     deleteAt @5 :Int64 $optional;
     # When its scheduled deletion begins, in microseconds since 1970.
+    maxUsers @6 :UInt64 $optional $member("quotas.users");
+    # The quota of users. Each quota is missing if there is none.
+    maxFileBytes @7 :UInt64 $optional $member("quotas.file_bytes");
+    maxMessagesPerMinute @8 :UInt32 $optional $member("quotas.messages_per_minute");
+  }
+
+  struct UserExport $json("UserExport") {
+    # One page of all that is stored about a user. It may be empty although more pages follow.
+    data @0 :Text $sparse $optional $form("json");
+    # An object with some of `account`, `online_sessions`, `invitations`, `reports`, `contacts`,
+    # `files`, `conversation` and `decisions`.
+    records @1 :List(Data) $json("messages") $form("message");
+    # Records of one conversation, oldest first. In Cap'n Proto each is a framed ServerFrame.
+    next @2 :Data $sparse $optional;
+    # The `page` of the next request. It is missing on the last page.
+  }
+
+  struct Erasure $json("Erasure") {
+    # The progress of a user's erasure.
+    state @0 :State;
+    requested @1 :Int64;
+    finished @2 :Int64 $optional;
+    # The time since which no node's disk has the data.
+
+    enum State $json("ErasureState") {
+      # An erasure is pending until every node has purged its disk.
+      pending @0;
+      erased @1;
+    }
+  }
+
+  struct UsageFigures $json("UsageFigures") {
+    # A tenant's usage on a day or in a month.
+    users @0 :UInt64;
+    # The number of users at its end.
+    activeUsers @1 :UInt64;
+    # The number of users who were active from the beginning of the month to its end.
+    messages @2 :UInt64;
+    # The number of messages that were sent in it.
+    storedBytes @3 :UInt64;
+    # The size of all messages and files at its end.
+    fileBytes @4 :UInt64;
+    # The share of files in that size.
+  }
+
+  struct UsageDay $json("UsageDay") {
+    # A tenant's usage on one day.
+    day @0 :Text;
+    # A date in UTC, such as 2027-01-03.
+    figures @1 :UsageFigures $flat;
+  }
+
+  struct Usage $json("Usage") {
+    # A tenant's usage in one month.
+    tenant @0 :Text;
+    month @1 :Text;
+    figures @2 :UsageFigures $flat;
+    days @3 :List(UsageDay);
+    # The days of the month up to today, oldest first.
+    counting @4 :Bool $optional;
+    # Users and files from before release 0.5.0 are still being counted, so ask again later.
   }
 
   struct TenantsPage {

@@ -96,7 +96,8 @@ struct erase_unlisted {
 
 /// To every shard. The file is banned from then on.
 struct erase_file {
-  std::string hash; ///< SHA-256.
+  std::string hash;    ///< SHA-256.
+  bool unkept = false; ///< Only to the file replicator: there is no ban, and it may be kept.
 };
 
 /// To every shard: how many orders to erase are not carried out yet. Nodes of 0.2.0 count all.
@@ -272,13 +273,18 @@ struct revoke_access {
   time_us restored = 0;                    ///< ... and devices that were added since then end.
 };
 
+/// To the inbox that owns a tenant's rows: the answer to a wire::get_usage.
+struct show_usage {
+  std::string month{};
+};
+
 using command_body = one_of<std::variant<
   inspect_state, inspect_message, passivate, lock_account, reset_password, disconnect_devices,
   dissolve, add_key, remove_key, close_for_good, erase_messages, erase_user, erase_file,
   count_erasures, list_cases, show_case, decide_case, keep_case, suspend_account, read_case_file,
   change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
   erase_unlisted, change_push, show_push, test_push, change_operations, resolve_name, show_setup,
-  explain_delivery, change_service_token, revoke_access>>;
+  explain_delivery, change_service_token, revoke_access, show_usage>>;
 extern template struct one_of<command_body::variant>;
 
 struct command {

@@ -45,19 +45,22 @@ enum class event_type : uint8_t {
   timer_unread,
   timer_refused,
   deployment_restored,
+  poll_voted,
   types ///< No type; their number.
 };
 
 /// By `event_type`, as receivers see them. DO NOT CHANGE.
 inline constexpr std::array<std::string_view, static_cast<size_t>(event_type::types)> event_names{
-  "message.created", "message.edited",     "message.recalled", "reaction.added", "reaction.removed",
-  "room.created",    "room.changed",       "room.dissolved",   "member.added",   "member.joined",
-  "member.left",     "member.removed",     "member.role",      "member.asked",   "member.refused",
-  "member.invited",  "member.banned",      "member.unbanned",  "member.muted",   "user.registered",
-  "user.deleted",    "user.locked",        "user.unlocked",    "user.away",      "device.added",
-  "device.revoked",  "contact.accepted",   "events.lost",      "webhook.test",   "user.blocked",
-  "user.unblocked",  "report.created",     "report.decided",   "tenant.deleted", "timer.unread",
-  "timer.refused",   "deployment.restored"};
+  "message.created",     "message.edited",  "message.recalled", "reaction.added",
+  "reaction.removed",    "room.created",    "room.changed",     "room.dissolved",
+  "member.added",        "member.joined",   "member.left",      "member.removed",
+  "member.role",         "member.asked",    "member.refused",   "member.invited",
+  "member.banned",       "member.unbanned", "member.muted",     "user.registered",
+  "user.deleted",        "user.locked",     "user.unlocked",    "user.away",
+  "device.added",        "device.revoked",  "contact.accepted", "events.lost",
+  "webhook.test",        "user.blocked",    "user.unblocked",   "report.created",
+  "report.decided",      "tenant.deleted",  "timer.unread",     "timer.refused",
+  "deployment.restored", "poll.voted"};
 
 constexpr std::string_view name_of(event_type x) noexcept {
   return event_names[static_cast<size_t>(x)];
@@ -83,7 +86,7 @@ inline constexpr event_set events_of_rooms =
   set_of(event_type::room_created, event_type::member_muted);
 
 /// The types that `message.created`, `message.*` or `*` stands for; none if it is a mistake. `*`
-/// excludes `deployment.restored`, which receivers of chat events do not expect.
+/// excludes `deployment.restored` and `poll.voted`, which receivers of chat events do not expect.
 constexpr event_set events_named(std::string_view pattern) noexcept {
   auto is_prefix = pattern == "*" || pattern.ends_with(".*");
   event_set result = 0;
@@ -91,7 +94,8 @@ constexpr event_set events_named(std::string_view pattern) noexcept {
     if (is_prefix ? event_names[i].starts_with(pattern.substr(0, pattern.size() - 1))
                   : event_names[i] == pattern)
       result |= set_of(static_cast<event_type>(i));
-  return pattern == "*" ? result & ~set_of(event_type::deployment_restored) : result;
+  constexpr auto only_by_name = set_of(event_type::deployment_restored, event_type::poll_voted);
+  return pattern == "*" ? result & ~only_by_name : result;
 }
 
 } // namespace parley

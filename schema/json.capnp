@@ -683,6 +683,8 @@ struct Event $json("WebhookEvent") $tag("type") {
     # A scheduled message was refused when it was due.
     deploymentRestored @38 :RestoreData $json("deployment.restored");
     # A restored deployment has taken over. Only webhooks that name this type get it.
+    pollVoted @39 :VoteData $json("poll.voted");
+    # A member has cast, changed or withdrawn a vote. Only webhooks that name this type get it.
   }
 }
 
@@ -861,6 +863,16 @@ struct ReminderData {
   conversation @1 :Id;
   seq @2 :UInt64;
   room @3 :RoomContext $optional;
+}
+
+struct VoteData {
+  # A vote in the poll with this seq.
+  user @0 :UserData $flat;
+  conversation @1 :Id;
+  seq @2 :UInt64;
+  options @3 :List(UInt64) $optional;
+  # The indexes of the chosen options; empty for a withdrawal. It is missing without content.
+  room @4 :RoomContext $optional;
 }
 
 struct RefusalData {

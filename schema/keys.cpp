@@ -427,6 +427,78 @@ key cases_prefix() {
   return shard_key({0}, 'x');
 }
 
+key usage(shard_id shard, uint64_t tenant, usage_part part) {
+  return shard_key(shard, '7').number(tenant).byte(static_cast<uint8_t>(part));
+}
+
+key usage_of_period(shard_id shard, uint64_t tenant, usage_part part, uint64_t period) {
+  return usage(shard, tenant, part).number(period);
+}
+
+key usage_of_day(shard_id shard, uint64_t tenant, day_t day) {
+  return usage(shard, tenant, usage_part::day).number(~uint64_t{day});
+}
+
+key usage_due(shard_id shard, uint64_t period, uint64_t tenant) {
+  return shard_key(shard, '8').number(period).number(tenant);
+}
+
+key_range usage_due(shard_id shard, uint64_t period) {
+  return {usage_due(shard, 0, 0), usage_due(shard, period, 0)};
+}
+
+std::pair<usage_part, uint64_t> time_of_usage(std::string_view key) {
+  constexpr size_t part_at = 2 + sizeof(uint64_t);
+  auto part = static_cast<usage_part>(key[part_at]);
+  if (part == usage_part::total)
+    return {part, 0};
+  auto number = seq_at_end(key.substr(0, part_at + 1 + sizeof(uint64_t)));
+  return {part, part == usage_part::day ? ~number : number};
+}
+
+uint64_t period_of_usage_due(std::string_view key) {
+  return seq_at_end(key.substr(0, key.size() - sizeof(uint64_t)));
+}
+
+key purge_mark(user_id owner) {
+  return start(owner, '9');
+}
+
+key purge_mark(conversation_id owner) {
+  return start(owner, '9');
+}
+
+bool is_purge_mark(std::string_view key) noexcept {
+  return key.size() == owner_bytes && key[1] == '9';
+}
+
+key purge_note(purge_reach reach, user_id owner, uint64_t number) {
+  return node_key('z').byte(static_cast<uint8_t>(reach)).id(owner).number(number);
+}
+
+key_range purge_notes() {
+  return with_prefix(node_key('z'));
+}
+
+/// The keys of some kinds do not begin with their owner. The inbox of nobody also stands for the
+/// copies of names and titles that any user or outbox of its shard once had.
+std::vector<key_range> ranges_of_purge_note(std::string_view key) {
+  auto reach = static_cast<purge_reach>(key[2]);
+  auto owner = user_at_end(key.substr(0, key.size() - sizeof(uint64_t)));
+  auto shard = shard_of(owner);
+  if (reach == purge_reach::shard)
+    return {everything(group_id{shard.value})};
+  if (reach != purge_reach::owner)
+    return {with_prefix({})};
+  std::string_view whole_kinds = owner == nobody_in(shard) ? "2DFIOVnyXbfko" : "2DFIOVny";
+  std::vector<key_range> result;
+  for (auto kind = '0'; kind <= 'z'; ++kind)
+    result.push_back(with_prefix(whole_kinds.find(kind) == std::string_view::npos
+                                   ? start(owner, kind)
+                                   : shard_key(shard, kind)));
+  return result;
+}
+
 std::vector<key_range> lesser_rows_of(conversation_id conversation) {
   std::vector<key_range> result;
   for (auto kind : std::string_view{"mdierjwqhZPNYlLGsWF136"})

@@ -8,6 +8,7 @@
 #include <cstring>
 #include <optional>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -76,10 +77,14 @@
 //                | 'W' conversation                      Places (of webhooks)
 //                | 'V' user webhook time                 Event (that the webhook has not had)
 //                | 'F' source webhook number             Event (a dead letter)
+//                | '7' tag part rest                     Usage (of the tenant in this shard: see usage_part)
+//                | '8' period tag                        Counter (the tenant has usage rows of that period: 1)
+//                | '9' owner                             nothing (a purge mark: it is only ever deleted)
 //                | 'f' | 'a' | 'n'                       Counter (format, agreed one, starts)
 //                | 'c'                                   NodeIdentity
 //                | 'r' | 'b'                             Counter (a restore has begun: 1; its backup's time)
 //                | 'o'                                   RestoreNote
+//                | 'z' reach owner number                Counter (a purge note: 1)
 //                | 'w' | 'm'                             Counter (the log's position and mark)
 //                | 'p'                                   ClusterMap
 //                | 'd'                                   the node's deployment: 16 bytes
@@ -105,6 +110,8 @@
 //   directory                                 = 16 bytes: a hash of its name and of what it lists
 //   word                                      = 12 bytes: its beginning, filled up with zeros
 //   day                                       = 2 bytes: since 1970
+//   period                                    = 8 bytes: limits::usage_period since 1970
+//   part, reach                               = 1 byte: a keys::usage_part, a keys::purge_reach
 //   slot                                      = 1 byte: index % 256, or the slot of a vault or of words
 //   is-user                                   = 1 byte: 1 if the owner is a user, 0 if it is a conversation
 //   slot2                                     = 2 bytes: count of a user's sessions % 1024
@@ -280,6 +287,44 @@ key case_entry(user_id tenant, conversation_id conversation, seq_t seq);
 key tenants_prefix();
 key entries_prefix(user_id tenant, entry_kind kind);
 key cases_prefix();
+
+/// The rows of a tenant's usage in one shard (core/timeline/usage_rows.hpp). DO NOT CHANGE: it is
+/// on disk.
+enum class usage_part : uint8_t {
+  messages, ///< period owner number: written by a room. The owner has its last 8 bytes.
+  accounts, ///< The same, written by an inbox.
+  total,    ///< The sum of all days.
+  day,      ///< The complement of the day, so the newest comes first.
+};
+
+key usage(shard_id shard, uint64_t tenant, usage_part part);
+key usage_of_period(shard_id shard, uint64_t tenant, usage_part part, uint64_t period);
+key usage_of_day(shard_id shard, uint64_t tenant, day_t day);
+key usage_due(shard_id shard, uint64_t period, uint64_t tenant);
+
+/// The usage_due() rows of the periods before `period`.
+key_range usage_due(shard_id shard, uint64_t period);
+
+/// The part in the key of a usage row, and its period or its day.
+std::pair<usage_part, uint64_t> time_of_usage(std::string_view key);
+
+/// The period in the key of a usage_due() row.
+uint64_t period_of_usage_due(std::string_view key);
+
+/// Deleting this row tells each replica's store that rows of the owner were erased, so that its
+/// next purge rewrites their files. No such row exists.
+key purge_mark(user_id owner);
+key purge_mark(conversation_id owner);
+bool is_purge_mark(std::string_view key) noexcept;
+
+/// What a store notes for its next purge. DO NOT CHANGE: it is on disk.
+enum class purge_reach : uint8_t { all = 'a', owner = 'o', shard = 's' };
+
+key purge_note(purge_reach reach, user_id owner, uint64_t number);
+key_range purge_notes();
+
+/// Returns the ranges that may have what a note is about.
+std::vector<key_range> ranges_of_purge_note(std::string_view key);
 
 /// All rows that begin with the id of a conversation, except its own row, its messages, its cases
 /// and its outbox.

@@ -35,6 +35,11 @@ struct Account {
   tenant @28 :Text $sparse;
   rights @29 :Text $sparse;
   # The name of the profile of rights.
+  metered @34 :Bool;
+  # The tenant's usage counts it as a user.
+  activeUntil @35 :Int64;
+  # The end of the last month in which it counts as active.
+  erasure @36 :Erasure $with("erasure.requested");
 
   enum Role {
     person @0;
@@ -260,6 +265,10 @@ struct Conversation $rule("open_implies_access") {
   filesFrom @54 :UInt64;
   termsFrom @55 :UInt64;
   recent @56 :RecentRevisions $sparse;
+  meteredFrom @57 :UInt64;
+  # The tenant's usage counts the records from here on; 0: none.
+  deletion @58 :UInt64;
+  # The version of the outbox row of a deletion that is under way.
 
   struct Disappearing {
     user @0 :Id;
@@ -993,10 +1002,34 @@ struct IdSecret {
   bytes @0 :Data;
 }
 
+struct Erasure {
+  # A backend's request to erase an account.
+  requested @0 :Int64;
+  finished @1 :Int64;
+  step @2 :UInt64;
+  # Rises with each purge that it needs.
+  files @3 :List(Data) $sparse;
+  # The hashes of the files that the next purge deletes.
+}
+
+struct Usage {
+  # A change of a tenant's usage, or a sum of changes. Its encoder copies the numbers in this order.
+  messages @0 :Int64;
+  messageBytes @1 :Int64;
+  users @2 :Int64;
+  activeUsers @3 :Int64;
+  # Those whose first activity of the month it was.
+  fileBytes @4 :Int64;
+  serviceFileBytes @5 :Int64;
+  # Of services without a tenant, which outlive its deletion.
+}
+
 struct FileUsage {
   # What all files of a user take, in the user's shard.
   bytes @0 :UInt64;
   files @1 :UInt64;
+  metered @2 :UInt64;
+  # The bytes that the tenant's usage counts.
 }
 
 struct Outbox {
@@ -1030,8 +1063,8 @@ struct Outbox {
   # The conversation's value, for the same lists.
   note @18 :PushNote $with("note.users");
   claim @19 :TokenClaim $with("claim.user");
-  order @20 :TenantOrder $with("order.tenant");
-  ordered @21 :List(Id) $with("order.tenant");
+  order @20 :TenantOrder $with("ordered");
+  ordered @21 :List(Id) $with("ordered");
   # The users or conversations that get it.
   picture @22 :UInt64;
   asOf @23 :UInt64;
@@ -1080,6 +1113,11 @@ struct Tenant {
   deletedUsers @7 :UInt64;
   deleteAt @8 :Int64;
   # When a suspended tenant's deletion begins; 0: never.
+  maxUsers @9 :UInt64 $member("quotas.users");
+  maxFileBytes @10 :UInt64 $member("quotas.file_bytes");
+  maxMessagesPerMinute @11 :UInt32 $member("quotas.messages_per_minute");
+  metered @12 :Bool;
+  # Its usage has all users and their files, also those of earlier formats.
 
   enum Stage {
     none @0;
@@ -1088,6 +1126,7 @@ struct Tenant {
     chats @3;
     guests @4;
     users @5;
+    usage @6;
   }
 }
 
@@ -1095,6 +1134,7 @@ struct TenantOrder {
   # An order about a tenant, for an inbox or a conversation.
   what @0 :Verb;
   tenant @1 :Text;
+  number @2 :UInt64;
 
   enum Verb {
     announce @0;
@@ -1103,6 +1143,12 @@ struct TenantOrder {
     endConversation @3;
     endUser @4;
     forgetConversation @5;
+    forgetChat @6;
+    deleteConversation @7;
+    foldUsage @8;
+    endUsage @9;
+    eraseAccount @10;
+    accountPurged @11;
   }
 }
 

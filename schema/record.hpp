@@ -121,8 +121,8 @@ inline constexpr uint16_t format_with_list_index = 13;
 /// events.
 inline constexpr uint16_t format_with_timelines = 13;
 
-/// Nodes that cannot read this one ignore a tenant's scheduled deletion.
-inline constexpr uint16_t format_with_scheduled_deletion = 13;
+/// Nodes that cannot read this one lack the feature `lifecycle`, and write no purge marks.
+inline constexpr uint16_t format_with_lifecycle = 13;
 
 enum class role : uint16_t { person, service };
 
@@ -211,6 +211,14 @@ struct list_totals {
   std::vector<uint64_t> muted_unread{};
 };
 
+/// A backend's request to erase an account (core/inbox/erasing/account_erasure.hpp).
+struct erasure {
+  time_us requested = 0;
+  time_us finished = 0;
+  uint64_t step = 0;                ///< Rises with each purge that it needs.
+  std::vector<std::string> files{}; ///< The hashes of the files that the next purge deletes.
+};
+
 struct account {
   std::string name;
   record::role role = role::person;
@@ -242,6 +250,9 @@ struct account {
   std::string renewed_token{};               ///< Nodes write it to service.token.
   std::vector<std::string> earlier_tokens{}; ///< Their hashes. They log in as its device.
   record::list_index list_index{};
+  bool metered = false;     ///< The tenant's usage counts it as a user.
+  time_us active_until = 0; ///< The end of the last month in which it counts as active.
+  record::erasure erasure{};
 };
 
 /// Returns true if a rescue has made the account, to reserve the name of one that was lost.
@@ -409,6 +420,8 @@ struct conversation {
   seq_t files_from = 0;  ///< Messages with files are in the index from here on; 0: none is.
   seq_t terms_from = 0;  ///< No earlier message has a term list; 0: none ever had one.
   recent_revisions recent{};
+  seq_t metered_from = 0; ///< The tenant's usage counts the records from here on; 0: none.
+  uint64_t deletion = 0;  ///< The version of the outbox row of a deletion that is under way.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -883,6 +896,19 @@ struct id_secret {
 struct file_usage {
   uint64_t bytes = 0;
   uint64_t files = 0;
+  uint64_t metered = 0; ///< The bytes that the tenant's usage counts.
+};
+
+/// A change of a tenant's usage, or a sum of changes (core/timeline/usage_rows.hpp).
+struct usage {
+  int64_t messages = 0;
+  int64_t message_bytes = 0;
+  int64_t users = 0;
+  int64_t active_users = 0; ///< Those whose first activity of the month it was.
+  int64_t file_bytes = 0;
+  int64_t service_file_bytes = 0; ///< Of services without a tenant, which outlive its deletion.
+
+  friend bool operator==(const usage&, const usage&) = default;
 };
 
 /// A message names a file of who sent it, or does not any more.
@@ -953,7 +979,7 @@ struct notification {
 };
 
 /// The next stage of a tenant's job. A suspension has only the first stage.
-enum class tenant_stage : uint16_t { none, shut_out, rooms, chats, guests, users };
+enum class tenant_stage : uint16_t { none, shut_out, rooms, chats, guests, users, usage };
 
 struct tenant {
   std::string name;
@@ -965,8 +991,11 @@ struct tenant {
   uint64_t deleted_conversations = 0;
   uint64_t deleted_users = 0;
   time_us delete_at = 0; ///< When a suspended tenant's deletion begins; 0: never.
+  wire::quotas quotas{};
+  bool metered = false; ///< Its usage has all users and their files, also those of earlier formats.
 };
 
+/// Most orders are about a tenant, but not all.
 struct tenant_order {
   enum class verb : uint16_t {
     announce,            ///< To the tenant's inbox: something was made in the tenant.
@@ -974,11 +1003,18 @@ struct tenant_order {
     shut_out,            ///< To a user: the tenant is suspended, or is being deleted.
     end_conversation,    ///< To a conversation: it deletes all of its rows.
     end_user,            ///< To a user, who does the same. A guest deletes only the entry.
-    forget_conversation, ///< From a conversation that ends, to a member outside its tenant.
+    forget_conversation, ///< From a conversation that ends, to a member whose list stays.
+    forget_chat,         ///< The same from a direct chat, which may go on behind `number`.
+    delete_conversation, ///< From a conversation to itself: its deletion is not done.
+    fold_usage,          ///< From a shard to its inbox of nobody: a period has ended.
+    end_usage,           ///< To the inboxes of nobody: they delete the tenant's usage.
+    erase_account,       ///< From an inbox to itself: its erasure is not done.
+    account_purged,      ///< From a node to that inbox: the purge of step `number` is done.
   };
 
   verb what = verb::announce;
   std::string tenant{};
+  uint64_t number = 0;
 };
 
 /// A word list, with an entry in each line.
@@ -1072,6 +1108,7 @@ frame encode(const online_session& x);
 frame encode(const kept_file& x);
 frame encode(const naming& x);
 frame encode(const file_usage& x);
+frame encode(const usage& x);
 frame encode(const id_secret& x);
 frame encode(const tenant& x);
 frame encode(const words& x);

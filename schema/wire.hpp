@@ -1534,6 +1534,38 @@ struct ask_delivery {
   std::string_view name{};
 };
 
+struct delete_conversation {
+  conversation_id conversation;
+};
+
+struct export_user {
+  std::string_view name;
+  std::string_view page{};
+};
+
+struct erase_account {
+  std::string_view name;
+};
+
+struct get_erasure : erase_account {};
+
+struct get_usage {
+  std::string_view tenant;
+  std::string_view month{}; ///< YYYY-MM; empty: the current one.
+};
+
+/// The limits of a tenant. 0 means no limit.
+struct quotas {
+  uint64_t users = 0;
+  uint64_t file_bytes = 0;
+  uint32_t messages_per_minute = 0;
+};
+
+struct put_quotas {
+  std::string_view tenant;
+  wire::quotas quotas{};
+};
+
 using client_body = one_of<std::variant<
   unknown, hello, register_account, login, logout, change_password, import_account, send, ack, read,
   list_conversations, read_history, create_room, invite, kick, join, leave, list_members, ping,
@@ -1550,7 +1582,8 @@ using client_body = one_of<std::variant<
   add_outsiders, room_type, delete_room_type, rights_profile, delete_profile, ask_rights,
   set_roster, put_words, ask_words, find_cases, get_case, judge_case, annotate, vote, end_poll,
   send_signal, schedule, unschedule, list_scheduled, remind, list_files, search_all, unread_threads,
-  read_all, query_rooms, ask_delivery>>;
+  read_all, query_rooms, ask_delivery, delete_conversation, export_user, erase_account, get_erasure,
+  get_usage, put_quotas>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -1664,6 +1697,9 @@ inline constexpr std::string_view feature_additions = "additions";
 
 /// Previews, row updates, `unseen_from`, folded history and `max_backlog`.
 inline constexpr std::string_view feature_exact_list = "exact_list";
+
+/// Deleting conversations, exporting and erasing users, and the usage and quotas of tenants.
+inline constexpr std::string_view feature_lifecycle = "lifecycle";
 
 struct session {
   user_id user;
@@ -2195,6 +2231,7 @@ struct tenant {
   uint64_t deleted_conversations = 0;
   uint64_t deleted_users = 0;
   time_us delete_at = 0;
+  wire::quotas quotas{};
 };
 
 struct tenants_page {
@@ -2330,6 +2367,41 @@ struct delivery_report {
   delivery_step pushed;
 };
 
+struct user_export {
+  std::string_view data{}; ///< A JSON object.
+  std::vector<std::string_view> records{};
+  std::string_view next{};
+};
+
+enum class erasure_state : uint16_t { pending, erased };
+
+struct erasure {
+  erasure_state state = erasure_state::pending;
+  time_us requested = 0;
+  time_us finished = 0;
+};
+
+struct usage_figures {
+  uint64_t users = 0;
+  uint64_t active_users = 0;
+  uint64_t messages = 0;
+  uint64_t stored_bytes = 0;
+  uint64_t file_bytes = 0;
+};
+
+struct usage_day {
+  std::string_view day;
+  usage_figures figures{};
+};
+
+struct usage {
+  std::string_view tenant;
+  std::string_view month;
+  usage_figures figures{};
+  std::vector<usage_day> days{};
+  bool counting = false;
+};
+
 using server_body = one_of<std::variant<
   unknown, message, sent, done, error, welcome, session, conversations_page, history_page, change,
   members_page, conversation, receipt, closing, ping, pong, versions_page, hidden, typing,
@@ -2340,7 +2412,7 @@ using server_body = one_of<std::variant<
   imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread,
   push_state, vault, tenant, tenants_page, rights, listed_words, cases_page, report_case,
   can_change, tally, signal, scheduled, scheduled_page, found_all, unread_threads_page,
-  active_rooms, delivery_report>>;
+  active_rooms, delivery_report, user_export, erasure, usage>>;
 
 struct server_frame {
   uint64_t request = 0;

@@ -10,6 +10,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
 #include "schema/limits/push.hpp"
+#include "schema/text/month.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -357,6 +358,10 @@ void admin_query_state::show_outcomes() {
   if (refusal_ == ec::conflict && given != nullptr && is_any<add_key>(given->what))
     return refuse(refusal_, "all keys of a service must have the tenant of its first key, or "
                             "none; give the same --tenant, or name another service for this key");
+  if (given != nullptr && is_any<show_usage>(given->what) && refusal_ != ec::none)
+    return refuse(refusal_, refusal_ == ec::no_request  ? "there is no such tenant"
+                            : refusal_ == ec::malformed ? month_form
+                                                        : "");
   auto is_of_token = given != nullptr && is_any<change_service_token>(given->what);
   if (is_of_token && refusal_ == ec::unchanged)
     return refuse(refusal_, "service.token has not been renewed: run this without --finish first");

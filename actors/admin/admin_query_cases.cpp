@@ -23,7 +23,7 @@ bool is_for(const admin::addressee& to, const command_body& what) {
       || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
   if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery,
-             change_service_token, revoke_access>(what))
+             change_service_token, revoke_access, show_usage>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);
@@ -126,6 +126,11 @@ bool admin_query_state::admit(admin::give_command& x) {
   if (auto code = dir_->refusal_for(record::format_with_setup);
       code != ec::none && is_any<show_setup, explain_delivery, change_service_token>(x.what)) {
     refuse(code, "this needs disk format 12 on all nodes");
+    return false;
+  }
+  if (auto code = dir_->refusal_for(record::format_with_lifecycle);
+      code != ec::none && is_any<show_usage>(x.what)) {
+    refuse(code, "this needs disk format 13 on all nodes");
     return false;
   }
   if (is_any<change_push, show_push, test_push>(x.what))

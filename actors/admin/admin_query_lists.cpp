@@ -10,6 +10,8 @@
 namespace parley {
 
 void admin_query_state::ask(const admin::list_entries& x) {
+  if (x.what == admin::list_entries::kind::tenant_traffic)
+    return answer(dir_->meters.tenants.describe(now_of(self).steady));
   if (x.what > admin::list_entries::kind::tenants)
     return refuse(ec::unsupported);
   if (auto wrong = admin::why_no_tenant(x.tenant); !x.tenant.empty() && !wrong.empty())

@@ -21,9 +21,6 @@ namespace {
 
 constexpr std::string_view tls_handshake = "\x16\x03";
 
-/// An HTTP answer that takes this long is logged.
-constexpr std::chrono::seconds slow_http_answer{1};
-
 } // namespace
 
 void session_state::start(caf::io::connection_handle connection, directory_ptr directory,
@@ -133,7 +130,7 @@ void session_state::report_http_answers() {
   for (auto& x : answered) {
     dir_->http_meters.add(x);
     auto has_failed = x.status >= 400;
-    if (!has_failed && (x.may_wait || x.took < slow_http_answer))
+    if (!has_failed && (x.may_wait || x.took < limits::slow_http_answer))
       continue;
     auto tenant = x.is_logged_in ? std::string_view{core->who().tenant} : "";
     auto ms = x.took / std::chrono::milliseconds{1};
@@ -326,6 +323,10 @@ void session_state::audit(const core::login_attempts::line& x) {
   auto& actor = core->who().actor;
   auto by = actor.empty() ? user() : std::string_view{actor};
   auto outcome = x.outcome == ec::none ? "done" : name_of(x.outcome);
+  if (x.conversation)
+    return parley::audit(
+      "event={} user={} by={} from={} session={} outcome={} tenant={} conversation={}", x.what,
+      x.user, by, from(), id_.value, outcome, x.tenant, in_hex(x.conversation));
   if (x.tenant.empty())
     return parley::audit("event={} user={} by={} from={} session={} outcome={}", x.what, x.user, by,
                          from(), id_.value, outcome);

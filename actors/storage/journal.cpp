@@ -32,9 +32,10 @@ void journal_state::add(append& x) {
     flush_late();
   else
     flush_soon(x.sent_at);
-  if (dir->journal_gauges.disk_is_full.load(std::memory_order_relaxed))
-    note_expired_rows(x.what);
   auto frees = x.what.frees;
+  if (frees || dir->journal_gauges.disk_is_full.load(std::memory_order_relaxed))
+    expires_rows_ =
+      expires_rows_ || std::ranges::any_of(x.what.rows, keys::is_reclaimed, &row::key);
   if (frees)
     freeing_.emplace_back(x.writer, batch_.size());
   batch_bytes_ += x.what.bytes;
@@ -47,11 +48,6 @@ void journal_state::add(append& x) {
   progress.needs_room = progress.needs_room || (writes && !x.droppable && !frees);
   if (batch_bytes_ >= limits::journal_batch_bytes)
     flush();
-}
-
-void journal_state::note_expired_rows(const effect& x) const {
-  if (std::ranges::any_of(x.rows, keys::is_reclaimed, &row::key))
-    dir->journal_gauges.has_expired_rows = true;
 }
 
 /// The message to itself comes behind all appends that have arrived.
@@ -91,6 +87,8 @@ void journal_state::flush() {
     done = write(batch_, space);
   if (done.code == ec::storage_full)
     write_what_frees();
+  if (std::exchange(expires_rows_, false))
+    dir->journal_gauges.has_expired_rows = true;
   if (!done.ok())
     log::error("event=write-refused code={} appends={} text={}", name_of(done.code),
                batch_.size() + behind_.size(), done.text);

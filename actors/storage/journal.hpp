@@ -55,7 +55,6 @@ private:
 
   void flush_soon(std::chrono::microseconds sent_at);
   void flush_late();
-  void note_expired_rows(const effect& x) const;
   status write_behind() const;
   status write(std::span<const effect> batch, store::space from) const;
   void write_what_frees();
@@ -69,6 +68,7 @@ private:
   std::vector<effect> behind_;
   std::vector<std::pair<writer_id, size_t>> freeing_; ///< The effects of `batch_` that free space.
   size_t batch_bytes_ = 0;
+  bool expires_rows_ = false;              ///< The batch lets compactions drop rows.
   bool awaited_ = false;                   ///< The batch has an append that is not lazy.
   std::chrono::microseconds oldest_{};     ///< When that was sent, if somebody measures.
   std::chrono::microseconds flushes_at_{}; ///< When the timer for lazy appends rings.

@@ -27,7 +27,8 @@ void purger_state::ask(const peer_message& x) {
   if (auto known = std::ranges::find_if(waiting_, is_same); known != waiting_.end()) {
     known->ticket = asked->number;
   } else if (waiting_.size() < limits::purges) {
-    waiting_.push_back({*what, asked->number});
+    waiting_.push_back(
+      {.what = *what, .ticket = asked->number, .has_banned_file = !what->file.empty()});
     if (waiting_.size() == 1)
       take_next();
   }
@@ -35,7 +36,8 @@ void purger_state::ask(const peer_message& x) {
 
 void purger_state::take_next() {
   began_at_ = now_of(self).steady;
-  file_stays_ = false;
+  running_ = waiting_.size();
+  files_done_ = 0;
   stage_ = dir->replicas.empty() ? stage::deleting_file : stage::asking_leaders;
   self->send(self, tick{});
 }
@@ -96,23 +98,33 @@ void purger_state::cut_logs() {
 // -- files --------------------------------------------------------------------------------
 
 void purger_state::delete_file() {
-  auto& hash = waiting_.front().what.file;
-  if (hash.empty())
-    return add(outcome{});
-  self->send(dir->file_replicator, command{0, erase_file{hash}});
+  for (; files_done_ < running_; ++files_done_) {
+    auto& x = waiting_[files_done_];
+    if (x.has_banned_file)
+      return self->send(dir->file_replicator, command{0, erase_file{x.what.file}});
+    if (!x.what.unkept.empty())
+      return self->send(dir->file_replicator, command{0, erase_file{x.what.unkept.back(), true}});
+  }
+  stage_ = stage::rewriting;
+  rewriting_ = begin_purge(*disk);
+  rewrite();
 }
 
 void purger_state::add(const outcome& of_file) {
   if (of_file.code == ec::retry)
     return look_again();
-  file_stays_ = of_file.code == ec::unchanged;
-  if (of_file.code != ec::none && !file_stays_)
-    return end({of_file.code, std::get<std::string>(of_file.facts.front().value)});
-  if (of_file.code == ec::none && !of_file.facts.empty())
-    waiting_.front().text = std::get<std::string>(of_file.facts.front().value);
-  stage_ = stage::rewriting;
-  rewriting_ = begin_purge(*disk);
-  rewrite();
+  auto& x = waiting_[files_done_];
+  auto was_banned = std::exchange(x.has_banned_file, false);
+  if (!was_banned)
+    x.what.unkept.pop_back();
+  auto& text = std::get<std::string>(of_file.facts.front().value);
+  if (of_file.code == ec::unchanged && was_banned)
+    x.result = "evidence";
+  else if (of_file.code != ec::unchanged && of_file.code != ec::none)
+    x.result = "failed";
+  if (of_file.code != ec::unchanged && !text.empty())
+    x.text = text;
+  delete_file();
 }
 
 void purger_state::rewrite() {
@@ -127,18 +139,21 @@ void purger_state::rewrite() {
 
 void purger_state::end(const status& result) {
   auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(now_of(self).steady - began_at_);
-  if (result.ok())
-    log::info("event=purged ms={}", ms.count());
-  else
-    log::error("event=not-purged text={}", result.text);
-  auto& done = ended_.emplace_back(std::move(waiting_.front()));
-  waiting_.pop_front();
-  done.result = !result.ok() ? "failed" : file_stays_ ? "evidence" : "erased";
-  if (!result.ok())
-    done.text = result.text;
-  answer(done);
-  if (ended_.size() > limits::purges)
-    ended_.pop_front();
+  for (; running_ != 0; --running_) {
+    auto& done = ended_.emplace_back(std::move(waiting_.front()));
+    waiting_.pop_front();
+    if (!result.ok()) {
+      done.result = "failed";
+      done.text = result.text;
+    }
+    if (done.result == "failed")
+      log::error("event=not-purged text={}", done.text);
+    else
+      log::info("event=purged ms={}", ms.count());
+    answer(done);
+    if (ended_.size() > limits::purges)
+      ended_.pop_front();
+  }
   if (!waiting_.empty())
     take_next();
 }
@@ -181,6 +196,9 @@ purger_actor::behavior_type purger(self_of<purger_actor, purger_state> self, dir
     [self](const peer_message& x) { self->state.ask(x); },
     [self](const rows& x) { self->state.add(x); },
     [self](const outcome& x) { self->state.add(x); },
+    [self](erasure_job& x) { self->state.rounds.take(*self->state.dir, std::move(x)); },
+    [self](const frame& x) { self->state.rounds.take(*self->state.dir, x); },
+    [self](overdue) { self->state.rounds.ask(*self->state.dir); },
     [self](tick) { self->state.go_on(); },
   };
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/directory.hpp"
+#include "actors/storage/erasure_rounds.hpp"
 #include "persistence/store_purge.hpp"
 #include "schema/admin.hpp"
 
@@ -15,10 +16,10 @@
 
 namespace parley {
 
-/// Takes what was erased off the disk of this node, one purge after the other. The rows are
-/// overwritten by then; Raft's logs, the store's files and the bytes of a file still have it.
+/// Takes what was erased off the disk of this node. Purges that wait are made together. The rows
+/// are overwritten by then; Raft's logs, the store's files and the bytes of a file still have it.
 ///
-///   ask the leaders how far they are -> cut the logs there -> delete the file -> rewrite the store
+///   ask the leaders how far they are -> cut the logs there -> delete the files -> purge the store
 ///
 /// An admin query gets its outcome when the purge is over. It asks again with the same id until
 /// then, and afterwards is answered at once.
@@ -28,7 +29,7 @@ namespace parley {
 struct purger_state {
   static constexpr const char* name = "purger";
 
-  explicit purger_state(purger_actor::pointer self) : self(self) {
+  explicit purger_state(purger_actor::pointer self) : self(self), rounds(self) {
     // nop
   }
 
@@ -41,6 +42,7 @@ struct purger_state {
   directory_ptr dir;
   std::shared_ptr<const store> disk;
   std::filesystem::path data_dir;
+  erasure_rounds rounds;
 
 private:
   enum class stage : uint8_t { asking_leaders, cutting_logs, deleting_file, rewriting };
@@ -48,8 +50,9 @@ private:
   struct purge {
     admin::ask_erasure what;
     uint64_t ticket = 0; ///< Of the last question.
-    std::string result{};
-    std::string text{}; ///< Why it failed, or a warning.
+    std::string result = "erased";
+    bool has_banned_file = false; ///< It is still to be deleted.
+    std::string text{};           ///< Why it failed, or a warning.
   };
 
   void take_next();
@@ -62,10 +65,11 @@ private:
   fact list_backups() const;
   void look_again();
 
-  std::deque<purge> waiting_; ///< The first one is at `stage_`.
+  std::deque<purge> waiting_;
+  size_t running_ = 0;    ///< So many of the first ones are at `stage_`.
+  size_t files_done_ = 0; ///< So many of those have no file left to delete.
   std::deque<purge> ended_;
   stage stage_ = stage::asking_leaders;
-  bool file_stays_ = false;
   std::unique_ptr<store_purge> rewriting_;
   std::chrono::microseconds began_at_{};
 };

@@ -4,6 +4,7 @@
 #include "schema/admin/operator_names.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/tenants.hpp"
 
 #include <algorithm>
 #include <array>
@@ -110,6 +111,11 @@ const std::array people_routes = std::to_array<operator_route>({
    }},
   {"GET rooms", read_list<admin::list_entries::kind::rooms>},
   {"GET tenants", read_list<admin::list_entries::kind::tenants>},
+  {"GET tenant-traffic", read_list<admin::list_entries::kind::tenant_traffic>},
+  {"GET tenants/*/usage",
+   [](const route_input& x) -> people_request {
+     return admin::give_command{tenant_owner(x.names.front()), show_usage{x.text("month")}};
+   }},
   {"GET conversations/*", to_conversation<inspect_state>},
   {"POST conversations/*/close", to_conversation<dissolve>},
   {"POST conversations/*/doze", to_conversation<passivate>},
@@ -135,9 +141,8 @@ const std::array people_routes = std::to_array<operator_route>({
      return admin::give_command{admin::the_journal{}, inspect_state{}};
    }},
   {"GET push",
-   [](const route_input&) -> people_request {
-     return admin::give_command{admin::every_shard{}, show_push{}};
-   }},
+   [](const route_input&)
+     -> people_request { return admin::give_command{admin::every_shard{}, show_push{}}; }},
   {"PATCH push/*", read_push_switch},
 });
 

@@ -37,6 +37,28 @@ bool changes_format(std::span<const effect> batch) {
                              [&](auto& x) { return std::ranges::any_of(x.rows, is_format); });
 }
 
+bool deletes_rows_of_shards(std::span<const effect> batch) {
+  auto is_in_shard = [](const key& x) { return static_cast<uint8_t>(x.bytes()[0]) < shard_count; };
+  auto is_deletion = [&](const row& x) { return x.value.empty() && is_in_shard(x.key); };
+  return std::ranges::any_of(batch, [&](const effect& x) {
+    return std::ranges::any_of(x.rows, is_deletion)
+           || std::ranges::any_of(x.cleared, is_in_shard, &key_range::from);
+  });
+}
+
+/// Reads the format that this node and all others of its cluster may write.
+status read_agreed_format(const row_view& rows, uint64_t& out) {
+  std::optional<std::string> identity;
+  auto done = read_row(rows, keys::identity(), identity);
+  if (done.ok())
+    done = read_counter(rows, keys::format(), out);
+  auto agreed = identity ? 0 : out;
+  if (done.ok() && identity)
+    done = read_counter(rows, keys::agreed_format(), agreed);
+  out = std::min(out, agreed);
+  return done;
+}
+
 class logged_store final : public disk_store {
 public:
   logged_store(std::filesystem::path dir, const rocks_options& options,
@@ -73,33 +95,35 @@ public:
 
   /// Call it after recover(), unless the store is only read.
   status begin_writing() {
-    if (identity_.mark == 0)
-      return begin_log_if_allowed();
-    auto made = options_.without_log ? log_writer::create(dir_) : status{};
-    return made.ok() ? open_log() : made;
+    auto done = identity_.mark != 0 && options_.without_log ? log_writer::create(dir_) : status{};
+    if (done.ok())
+      done = identity_.mark == 0 ? begin_log_if_allowed() : open_log();
+    uint64_t starts = 0;
+    if (done.ok())
+      done = read_counter(*this, keys::starts(), starts);
+    has_run_before_ = starts != 0;
+    follow_format();
+    return done;
   }
 
   // -- writing
 
   status write(std::span<const effect> batch, space from) override {
     std::lock_guard lock{writing_};
-    if (!log_)
-      return write_without_log(batch, from);
-    auto ready = prepare();
-    if (ready.ok())
-      ready = sorted_->admit(batch, from);
-    if (!ready.ok() || (batch.empty() && last_failure().ok()))
-      return ready;
-    log_writer::appended record;
-    auto done = log_->append(batch, record);
+    if (has_purge_marks_)
+      return append(batch, from);
+    auto done = note_unmarked_erasures(batch);
     if (done.ok())
-      tails_.add(batch, record.number, record.bytes);
-    std::lock_guard failure_lock{failure_mutex_};
-    return failure_ = done.code == ec::storage_full ? status{done.code, "the disk is full"} : done;
+      done = append(batch, from);
+    if (done.ok() && changes_format(batch))
+      follow_format();
+    return done;
   }
 
   status write_behind(std::span<const effect> batch) override {
     std::lock_guard lock{writing_};
+    if (auto noted = has_purge_marks_ ? status{} : note_unmarked_erasures(batch); !noted.ok())
+      return noted;
     if (!log_)
       return sorted_->write_behind(batch);
     auto ready = prepare();
@@ -196,8 +220,9 @@ private:
 
     bool step(status& result) override {
       if (!of_rocksdb_) {
+        bool goes_by_notes = of_.has_purge_marks_;
         result = of_.empty_log();
-        of_rocksdb_ = of_.sorted_->begin_purge();
+        of_rocksdb_ = goes_by_notes ? of_.sorted_->begin_purge() : of_.sorted_->begin_full_purge();
       }
       return !result.ok() || of_rocksdb_->step(result);
     }
@@ -206,6 +231,40 @@ private:
     const logged_store& of_;
     std::unique_ptr<store_purge> of_rocksdb_;
   };
+
+  status append(std::span<const effect> batch, space from) {
+    if (!log_)
+      return write_without_log(batch, from);
+    auto ready = prepare();
+    if (ready.ok())
+      ready = sorted_->admit(batch, from);
+    if (!ready.ok() || (batch.empty() && last_failure().ok()))
+      return ready;
+    log_writer::appended record;
+    auto done = log_->append(batch, record);
+    if (done.ok())
+      tails_.add(batch, record.number, record.bytes);
+    std::lock_guard failure_lock{failure_mutex_};
+    return failure_ = done.code == ec::storage_full ? status{done.code, "the disk is full"} : done;
+  }
+
+  void follow_format() {
+    uint64_t format = 0;
+    has_purge_marks_ =
+      log_ && read_agreed_format(*this, format).ok() && format >= record::format_with_lifecycle;
+  }
+
+  /// Earlier formats have no purge marks, and only the log turns them into notes. If rows may have
+  /// been erased without one, the first purge that goes by notes rewrites everything.
+  status note_unmarked_erasures(std::span<const effect> batch) {
+    if (has_noted_all_ || !(has_run_before_ || deletes_rows_of_shards(batch)))
+      return {};
+    effect note;
+    note.put(keys::purge_note(keys::purge_reach::all, {}, 0), record::encode(record::counter{1}));
+    auto done = append({&note, 1}, space::reserve);
+    has_noted_all_ = done.ok();
+    return done;
+  }
 
   status last_failure() const {
     std::lock_guard lock{failure_mutex_};
@@ -233,14 +292,8 @@ private:
   /// A disk without room for the log is no error: the store goes on without it.
   status begin_log_if_allowed() {
     uint64_t format = 0;
-    std::optional<std::string> identity;
-    auto done = read_row(*sorted_, keys::identity(), identity);
-    if (done.ok())
-      done = read_counter(*sorted_, keys::format(), format);
-    auto agreed = identity ? 0 : format;
-    if (done.ok() && identity)
-      done = read_counter(*sorted_, keys::agreed_format(), agreed);
-    if (!done.ok() || std::min(format, agreed) < record::format_with_log)
+    auto done = read_agreed_format(*sorted_, format);
+    if (!done.ok() || format < record::format_with_log)
       return done;
     done = sorted_->flush_all();
     if (done.ok())
@@ -284,8 +337,11 @@ private:
   found_log found_;
   std::unique_ptr<sorted_store> sorted_;
   mutable std::mutex writing_;
-  std::unique_ptr<log_writer> log_; ///< Null while writes go through RocksDB.
-  std::atomic<bool> logs_{false};   ///< Set with `log_`, for threads that must not wait.
+  std::unique_ptr<log_writer> log_;          ///< Null while writes go through RocksDB.
+  std::atomic<bool> logs_{false};            ///< Set with `log_`, for threads that must not wait.
+  std::atomic<bool> has_purge_marks_{false}; ///< Every erasure leaves one.
+  bool has_run_before_ = false;
+  bool has_noted_all_ = false;
   mutable tail_queue tails_;
   mutable std::mutex failure_mutex_;
   status failure_; ///< How the last append ended. After `storage_failed` there is no other.

@@ -1,12 +1,15 @@
 #include "persistence/rocks/rocks_ingest.hpp"
 
 #include "persistence/log/tail.hpp"
+#include "schema/identity.hpp"
+#include "schema/record.hpp"
 
 #include <map>
 #include <memory>
 #include <rocksdb/db.h>
 #include <rocksdb/file_system.h>
 #include <rocksdb/sst_file_writer.h>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -101,6 +104,22 @@ private:
   std::map<rocksdb::ColumnFamilyHandle*, std::unique_ptr<rocksdb::SstFileWriter>> files_;
 };
 
+/// Each note has a key of its own, so a purge deletes only those that it has read.
+key note_of(keys::purge_reach reach, user_id owner) {
+  return keys::purge_note(reach, owner, random_number());
+}
+
+/// A replica that gets a new copy of a shard has missed purge marks, too.
+std::set<key> notes_of_replaced_shards(const tail& changes) {
+  std::set<key> result;
+  for (auto& x : changes.cleared(tail::newest))
+    for (uint8_t i = 0; i < shard_count; ++i)
+      if (auto all = keys::everything(group_id{i});
+          x.range.from <= all.from && all.to <= x.range.to)
+        result.insert(note_of(keys::purge_reach::shard, nobody_in({i})));
+  return result;
+}
+
 } // namespace
 
 /// A cleared range hides the rows of earlier files, and none of its own file.
@@ -113,14 +132,23 @@ rocksdb::Status ingest_tail(rocksdb::DB& db, const family_chooser& family_of, co
       done = files.add(family_of(x.range.from), [&x](rocksdb::SstFileWriter& file) {
         return file.DeleteRange(x.range.from.bytes(), x.range.to.bytes());
       });
+  auto notes = notes_of_replaced_shards(changes);
   changes.for_each([&](const tail::entry& x) {
-    if (done.ok())
+    if (keys::is_purge_mark(x.name.bytes()))
+      notes.insert(note_of(keys::purge_reach::owner, keys::user_at_end(x.name.bytes())));
+    else if (done.ok())
       done = files.add(family_of(x.name), [&x](rocksdb::SstFileWriter& file) {
         return x.value().empty() ? file.Delete(x.name.bytes())
                                  : file.Put(x.name.bytes(), x.value());
       });
     return done.ok();
   });
+  auto one = record::encode(record::counter{1});
+  for (auto& note : notes) // They are the last keys of their family.
+    if (done.ok())
+      done = files.add(family_of(note), [&](rocksdb::SstFileWriter& file) {
+        return file.Put(note.bytes(), one.bytes());
+      });
   return done.ok() ? files.ingest(bytes) : done;
 }
 

@@ -22,7 +22,8 @@ class tail;
 using family_chooser = std::function<rocksdb::ColumnFamilyHandle*(const key&)>;
 
 /// Sorts a tail into one file for each family, in `scratch`, and has `db` take them all at once.
-/// Leaves nothing in `scratch`. Adds the size of the files to `bytes`.
+/// Purge marks become purge notes (schema/keys.hpp). Leaves nothing in `scratch`. Adds the size of
+/// the files to `bytes`.
 rocksdb::Status ingest_tail(rocksdb::DB& db, const family_chooser& family_of, const tail& changes,
                             const std::filesystem::path& scratch, uint64_t& bytes);
 

@@ -26,8 +26,9 @@ namespace {
 /// each compaction.
 class filter final : public rocksdb::CompactionFilter {
 public:
-  filter(rocksdb::DB& db, rocksdb::ColumnFamilyHandle& family)
-      : db_(db), family_(family), today_(day_of(wall_clock())) {
+  filter(rocksdb::DB& db, rocksdb::ColumnFamilyHandle& family,
+         std::shared_ptr<const reclaiming::key_set> moving)
+      : db_(db), family_(family), moving_(std::move(moving)), today_(day_of(wall_clock())) {
     // nop
   }
 
@@ -38,17 +39,26 @@ public:
   /// Of rows that stand in files of their own: most stay without being read.
   Decision FilterBlobByKey(int, const rocksdb::Slice& key, std::string*,
                            std::string*) const override {
-    return may_go(key.ToStringView()) ? Decision::kUndetermined : Decision::kKeep;
+    return may_go(key.ToStringView()) || moves(key) ? Decision::kUndetermined : Decision::kKeep;
   }
 
-  bool Filter(int, const rocksdb::Slice& key, const rocksdb::Slice& value, std::string*,
-              bool*) const override {
+  bool Filter(int, const rocksdb::Slice& key, const rocksdb::Slice& value, std::string* new_value,
+              bool* is_changed) const override {
+    if (moves(key)) { // A changed value is written anew.
+      new_value->assign(value.data(), value.size());
+      *is_changed = true;
+      return false;
+    }
     return is_outdated(key.ToStringView(), today_)
            || (may_go(key.ToStringView())
                && is_reclaimable(key.ToStringView(), aligned(value), reclaimed_));
   }
 
 private:
+  bool moves(const rocksdb::Slice& key) const {
+    return moving_ && moving_->contains(key.ToStringView());
+  }
+
   /// Whether it is of something that its conversation let go, in part at least.
   bool may_go(std::string_view key) const {
     auto at = keys::place_of(key);
@@ -84,6 +94,7 @@ private:
 
   rocksdb::DB& db_;
   rocksdb::ColumnFamilyHandle& family_;
+  std::shared_ptr<const reclaiming::key_set> moving_;
   day_t today_;
   mutable conversation_id known_;
   mutable seq_t reclaimed_ = 0;
@@ -100,6 +111,11 @@ public:
     families_ = std::move(families);
   }
 
+  void relocate(std::shared_ptr<const key_set> keys) {
+    std::lock_guard lock{mutex_};
+    moving_ = std::move(keys);
+  }
+
   const char* Name() const override {
     return "parley.reclaiming";
   }
@@ -109,7 +125,7 @@ public:
     std::lock_guard lock{mutex_};
     for (auto family : families_)
       if (family->GetID() == of.column_family_id)
-        return std::make_unique<filter>(*db_, *family);
+        return std::make_unique<filter>(*db_, *family, moving_);
     return nullptr;
   }
 
@@ -117,6 +133,7 @@ private:
   std::mutex mutex_;
   rocksdb::DB* db_ = nullptr;
   std::vector<rocksdb::ColumnFamilyHandle*> families_;
+  std::shared_ptr<const key_set> moving_;
 };
 
 /// Looks at how much of the files of large rows is holes whenever that may have changed. A
@@ -131,6 +148,10 @@ public:
 
   void end() {
     watcher_ = {};
+  }
+
+  std::unique_lock<std::mutex> hold_options() {
+    return std::unique_lock{options_mutex_};
   }
 
   void OnFlushCompleted(rocksdb::DB*, const rocksdb::FlushJobInfo&) override {
@@ -155,9 +176,11 @@ private:
     while (wakes_.wait(lock, ended, [this] { return changed_; })) {
       changed_ = false;
       lock.unlock();
-      if (auto wanted = has_many(db, moves); std::exchange(moves, wanted) != wanted)
+      if (auto wanted = has_many(db, moves); std::exchange(moves, wanted) != wanted) {
+        auto held = hold_options();
         for (auto family : families)
           (void)db.SetOptions(family, move_large_rows(wanted));
+      }
       lock.lock();
     }
   }
@@ -171,6 +194,7 @@ private:
   }
 
   std::mutex mutex_;
+  std::mutex options_mutex_;
   std::condition_variable_any wakes_;
   bool changed_ = false;
   std::jthread watcher_; ///< While rows are open.
@@ -197,6 +221,14 @@ void reclaiming::begin(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* c
 void reclaiming::end() {
   filters_->use(nullptr, {});
   holes_->end();
+}
+
+void reclaiming::relocate(std::shared_ptr<const key_set> keys) const {
+  filters_->relocate(std::move(keys));
+}
+
+std::unique_lock<std::mutex> reclaiming::hold_options() const {
+  return holes_->hold_options();
 }
 
 } // namespace parley

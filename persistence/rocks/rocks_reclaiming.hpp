@@ -1,7 +1,10 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
+#include <set>
 #include <span>
+#include <string>
 
 namespace rocksdb {
 class ColumnFamilyHandle;
@@ -33,6 +36,14 @@ public:
   /// is dropped.
   void begin(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* const> families);
   void end();
+
+  using key_set = std::set<std::string, std::less<>>;
+
+  /// Compactions that begin from now on move these rows out of their blob files. Null ends that.
+  void relocate(std::shared_ptr<const key_set> keys) const;
+
+  /// The options for moving large rows stay as they are until the lock is released.
+  std::unique_lock<std::mutex> hold_options() const;
 
 private:
   class filters;

@@ -299,6 +299,7 @@ public:
   }
 
   status shrink() const override {
+    auto held = reclaiming_.hold_options();
     auto done = rewrite_each_file(*db_, handles_, [this] { return space_.ask().bytes; });
     return done.ok() ? status{} : failed(done);
   }
@@ -308,7 +309,11 @@ public:
   }
 
   std::unique_ptr<store_purge> begin_purge() const override {
-    return begin_rocks_purge(*db_, handles_);
+    return begin_rocks_purge({*db_, handles_, compactor_, reclaiming_, blobs_}, false);
+  }
+
+  std::unique_ptr<store_purge> begin_full_purge() const override {
+    return begin_rocks_purge({*db_, handles_, compactor_, reclaiming_, blobs_}, true);
   }
 
   status list_files(std::unique_ptr<live_files>& out) const override {
@@ -324,6 +329,7 @@ private:
     std::vector<rocksdb::ColumnFamilyDescriptor> families;
     auto rows = tune_rows(options, names.size() - 1);
     rows.compaction_filter_factory = reclaiming_.factory();
+    rows.sst_partitioner_factory = compactor_.factory();
     families.reserve(names.size());
     for (auto& name : names)
       families.emplace_back(name, rows);
@@ -439,6 +445,8 @@ private:
   reading_lock lock_;
   bool locked_ = false; ///< To read. Locked once more, it would be free afterwards (fcntl(2)).
   reclaiming reclaiming_;
+  range_compactor compactor_;
+  mutable blob_search blobs_;
   std::shared_ptr<rocks_counters> counters_ = std::make_shared<rocks_counters>();
   mutable std::atomic<uint64_t> failures_{0};
   uint64_t errors_met_ = 0; ///< Errors in the background from which an ingestion has resumed.

@@ -170,13 +170,18 @@ rocksdb::ColumnFamilyOptions tune_rows(const rocks_options& options, size_t fami
   // What was flushed is soon merged, and packed then; until then it is few files.
   x.compression_per_level = {rocksdb::kNoCompression, rocksdb::kLZ4Compression};
   x.level_compaction_dynamic_level_bytes = true;
-  x.target_file_size_base = 64 << 20;
-  x.max_bytes_for_level_base = 256 << 20;
+
+  // A purge rewrites the first level, and a few files of each other one. So these are small, and
+  // files grow with the store: the last level has files of 8 MiB at 1 GB, and of 64 MiB at 1 TB.
+  x.max_bytes_for_level_base = 32 << 20;
+  x.target_file_size_base = 2 << 20;
+  x.target_file_size_multiplier = 2;
 
   // Large rows, of which most are of messages, stay where they were flushed to, and
   // compactions move their keys alone (docs/decisions/0027).
   x.enable_blob_files = true;
   x.min_blob_size = 1 << 10;
+  x.blob_file_size = 8 << 20;
   x.blob_compression_type = rocksdb::kLZ4Compression;
   x.enable_blob_garbage_collection = true;
   x.blob_garbage_collection_age_cutoff = 0; // Until there is some.
@@ -187,6 +192,10 @@ rocksdb::ColumnFamilyOptions tune_rows(const rocks_options& options, size_t fami
 void tune_log(const rocks_options& options, rocksdb::ColumnFamilyOptions& x) {
   x.prefix_extractor.reset(); // Its keys have no owner.
   x.compaction_filter_factory.reset();
+  x.sst_partitioner_factory.reset();
+  x.max_bytes_for_level_base = 256 << 20;
+  x.target_file_size_base = 64 << 20;
+  x.blob_file_size = 256 << 20;
   x.blob_compression_type = rocksdb::kNoCompression; // Entries are packed already.
 
   // Flushed later than the rows, Raft's log is mostly cut by then.

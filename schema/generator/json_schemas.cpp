@@ -44,6 +44,7 @@ constexpr auto form_schemas = R"({
   "end_of_mute": "TimeOrForever", "message": "Message", "page": {"type": "string"},
   "names": {"type": "string"}, "day": {"type": "string", "format": "date"},
   "feed": {"type": "integer", "minimum": 0, "maximum": 63},
+  "positive": {"type": "integer", "minimum": 1},
   "json": "AppData", "base64": "Base64",
   "events": {"type": "array", "items": {"$ref": "#/components/schemas/WebhookEvent"}},
   "numbers_by_text": {"type": "object", "additionalProperties": {"type": "integer", "minimum": 0}}

@@ -88,6 +88,16 @@ void read_name(fields& in, const char* name, std::string_view& x) {
   x = user_in(in, name);
 }
 
+void write_positive(json_writer& out, std::string_view name, uint32_t x) {
+  write_value(out, name, x);
+}
+
+void read_positive(fields& in, const char* name, uint32_t& x) {
+  read_value(in, name, x);
+  if (x == 0 && in.has(name))
+    throw bad_json{"'" + std::string{name} + "' must be at least 1"};
+}
+
 void write_decimal(json_writer& out, std::string_view name, uint64_t x) {
   write_value(out, name, std::to_string(x));
 }

@@ -124,6 +124,10 @@ void read_objects(fields& in, const char* name, std::vector<T>& xs) {
 void write_name(json_writer& out, std::string_view name, std::string_view x);
 void read_name(fields& in, const char* name, std::string_view& x);
 
+/// A number that Cap'n Proto could not tell from a missing one if it were 0.
+void write_positive(json_writer& out, std::string_view name, uint32_t x);
+void read_positive(fields& in, const char* name, uint32_t& x);
+
 /// A number in a string, because JavaScript would round it.
 void write_decimal(json_writer& out, std::string_view name, uint64_t x);
 void read_decimal(fields& in, const char* name, uint64_t& x);

@@ -48,6 +48,14 @@ word_list words_of(revision_kind) {
   return words::revision;
 }
 
+word_list words_of(case_decision) {
+  return words::case_decision;
+}
+
+word_list words_of(notify_level) {
+  return words::notify;
+}
+
 word_list words_of(alert) {
   return words::alert;
 }

@@ -14,6 +14,7 @@ using word_list = std::span<const std::string_view>;
 
 // Each returns the words of all values of its type.
 word_list words_of(audience);
+word_list words_of(case_decision);
 word_list words_of(contact_list);
 word_list words_of(contact_state);
 word_list words_of(conversation_kind);
@@ -21,6 +22,7 @@ word_list words_of(conversation_list);
 word_list words_of(device_kind);
 word_list words_of(event_kind);
 word_list words_of(member_list);
+word_list words_of(notify_level);
 word_list words_of(presence_state);
 word_list words_of(report_reason);
 word_list words_of(revision_kind);

@@ -65,4 +65,7 @@ inline constexpr auto http_patience = 5s;
 /// has not arrived within this time gives up its place: probes send theirs at once.
 inline constexpr auto http_crowded_patience = 1s;
 
+/// An HTTP answer that takes this long is logged.
+inline constexpr auto slow_http_answer = 1s;
+
 } // namespace parley::limits

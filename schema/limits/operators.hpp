@@ -95,6 +95,23 @@ inline constexpr auto erasure_poll = 100ms;
 /// Purges that wait on a node, and finished ones whose results it keeps: one for each operator.
 inline constexpr size_t purges = 16;
 
+/// With so many owners to purge in a shard, all of it is rewritten.
+inline constexpr size_t purge_notes_per_shard = 256;
+
+/// The files of erased users that one purge deletes, in all and of one user.
+inline constexpr size_t files_per_purge = 1024;
+inline constexpr size_t erased_files_per_step = 128;
+
+/// A file that nobody keeps is spared so long after an upload, whose row may be on its way.
+inline constexpr auto unkept_file_spared_for = 10s;
+
+/// The erasures of users that wait for a purge on one node. Further ones are asked for again.
+inline constexpr size_t waiting_erasures = 4096;
+
+/// A node asks so often how far those are, and less often after a failure or while a node is down.
+inline constexpr auto erasure_asked_every = 500ms;
+inline constexpr auto erasure_retried_after = 20s;
+
 /// The log: lines of one event in a second, beyond which they are only counted. Who asks
 /// for `debug` wants to follow whole requests.
 inline constexpr uint32_t log_lines_of_event = 100;

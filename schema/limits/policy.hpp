@@ -38,6 +38,29 @@ inline constexpr size_t tenant_job_page = 64;
 /// It looks so often whether they have done their part.
 inline constexpr auto tenant_job_looks_every = 50ms;
 
+/// Changes of usage are written in rows of their own, and added up one period after theirs has
+/// ended.
+inline constexpr auto usage_period = 15min;
+
+/// One step adds up so many rows of each kind, for so many tenants. It must fit into one append.
+inline constexpr size_t usage_rows_per_fold = 64;
+inline constexpr size_t tenants_per_fold = 4;
+
+/// The usage rows of one read in one shard.
+inline constexpr size_t usage_rows_per_read = 4096;
+
+/// The highest quota of messages per minute.
+inline constexpr uint32_t quota_messages_per_minute = 60'000'000;
+
+/// A node counts the requests of so many tenants, over one to two such windows, and shows the
+/// first.
+inline constexpr size_t watched_tenants = 4096;
+inline constexpr auto tenant_traffic_window = 5min;
+inline constexpr size_t shown_tenants = 20;
+
+/// A session adds its requests to those counts when it has so many, and at each tick.
+inline constexpr uint32_t requests_per_report = 64;
+
 /// The room types and the profiles of rights of a deployment. Every node has them in memory.
 inline constexpr size_t room_types = 32;
 inline constexpr size_t rights_profiles = 32;

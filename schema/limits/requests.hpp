@@ -38,6 +38,9 @@ inline constexpr size_t page_rows = 256;
 /// that a client that asks and does not read stays cheap.
 inline constexpr size_t page_bytes = 64 << 10;
 
+/// A page of a user's export ends after so many reads, also if they have found nothing.
+inline constexpr size_t reads_per_export_page = 64;
+
 /// Unanswered requests of one session, in number and bytes. A client keeps at
 /// most this many sends unanswered, so a retry is never older than
 /// `client_id_window`.

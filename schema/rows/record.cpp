@@ -3,6 +3,8 @@
 #include "schema/record.mapping.hpp"
 
 #include <algorithm>
+#include <array>
+#include <bit>
 #include <memory>
 #include <span>
 
@@ -153,6 +155,21 @@ frame encode(const counter& x) {
   std::copy_n(zero.words().begin(), size, words.get());
   std::span{words.get(), size}.back() = x.value;
   return {std::move(words), size};
+}
+
+/// A tenant's room writes one with each append, so its numbers go into a ready frame, too.
+frame encode(const usage& x) {
+  static const auto zero = mapping::encode<schema::Usage>(usage{});
+  auto size = zero.words().size();
+  auto words = std::make_shared_for_overwrite<uint64_t[]>(size);
+  auto numbers = std::bit_cast<std::array<uint64_t, sizeof x / frame::word>>(x);
+  std::ranges::copy(numbers, std::copy_n(zero.words().begin(), size - numbers.size(), words.get()));
+  return {std::move(words), size};
+}
+
+template <>
+std::optional<usage> decode(std::string_view bytes) {
+  return mapping::decode<schema::Usage, usage>(bytes);
 }
 
 template <>

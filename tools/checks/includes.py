@@ -104,6 +104,8 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"schema/(text/base64|identity)\.cpp", {"sodium"}),  # All hashing is there.
     (r"schema/sealed/suite\.cpp", {"sodium"}),
     (r"persistence/rocks/\w+\.cpp", {"rocksdb"}),
+    (r"persistence/rocks/rocks_blob_search\.cpp", {"lz4"}),
+    (r"actors/core/inbox/people/(exported_rows\.[ch]pp|user_export\.cpp)", {"nlohmann"}),
     (r"persistence/rocks/rocks_checksum\.cpp", {"isal"}),
     (r"persistence/raft/library_types\.hpp", {"raft"}),
     # Flat hash tables, where each message looks something up.

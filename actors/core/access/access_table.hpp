@@ -139,6 +139,12 @@ inline constexpr std::array<rule, std::variant_size_v<wire::client_body>> table{
   row<wire::read_all>           (accounts,         no_key,               unchecked,          closed,      unlogged),
   row<wire::query_rooms>        (services,         needs(rooms),         unchecked,          closed,      unlogged),
   row<wire::ask_delivery>       (services,         needs(read | users),  unchecked,          closed,      unlogged),
+  row<wire::delete_conversation> (api_keys,        needs(rooms),         unchecked,          moderators,  unlogged),
+  row<wire::export_user>        (api_keys,         needs(read | users),  unchecked,          closed,      logs_user),
+  row<wire::erase_account>      (services,         needs(users),         unchecked,          closed,      unlogged),
+  row<wire::get_erasure>        (services,         needs(users),         unchecked,          closed,      unlogged),
+  row<wire::get_usage>          (unbound_services, needs(configure),     unchecked,          closed,      unlogged),
+  row<wire::put_quotas>         (unbound_services, needs(configure),     unchecked,          closed,      unlogged),
 }};
 // clang-format on
 

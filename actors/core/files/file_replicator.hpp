@@ -107,6 +107,9 @@ public:
   /// it is in use, or a shard is missing, for a moment. A success may have a warning as its text.
   status erase(std::string_view hash, file_replicator_actions& out);
 
+  /// The same for a file without a ban. `unchanged`: somebody keeps it, and it stays.
+  status erase_unkept(std::string_view hash, file_replicator_actions& out);
+
   /// Checks a part of a complete upload, and compares a page of rows with the disk.
   void check_some(moment now, file_replicator_actions& out);
 
@@ -241,6 +244,8 @@ private:
   void sweep_bucket();
   void survey_bucket();
   void on_swept(const bucket_job& ended);
+  status find_keeper(const file_ref& file, bool must_name) const;
+  status erase_contents(const file_ref& file);
   status erase_in_bucket(const file_ref& file);
 
   // What should be here (file_replicator_sweep.cpp).

@@ -1,6 +1,7 @@
 #include "actors/core/files/file_replicator.hpp"
 
 #include "schema/limits/files.hpp"
+#include "schema/limits/operators.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>
@@ -115,38 +116,65 @@ bool file_replicator::is_long_banned(std::string_view hash, shard_id in) const {
   return since && now_.trusted() >= *since + time{limits::banned_file_grace}.count();
 }
 
+/// Returns `unchanged` if a row of a shard on this node keeps the file.
+status file_replicator::find_keeper(const file_ref& file, bool must_name) const {
+  auto is_kept = false;
+  for (uint8_t i = 0; i < shard_count && !is_kept; ++i) {
+    if (places_.awaits({i}))
+      return {ec::retry, "a shard is on its way here, and may keep the file"};
+    if (!places_.holds({i}))
+      continue;
+    auto read = rows_.scan(keys::keepers({i}, file.id()), [&](auto, std::string_view value) {
+      auto kept = record::decode<record::kept_file>(value);
+      is_kept = !must_name || !kept || kept->names != 0;
+      return !is_kept;
+    });
+    if (!read.ok())
+      return read;
+  }
+  return is_kept ? status{ec::unchanged, "a case names it, or a user keeps it"} : status{};
+}
+
 status file_replicator::erase(std::string_view hash, file_replicator_actions& out) {
   out_ = &out;
   auto file = file_ref::of(hash, 0);
   if (!file)
     return {ec::malformed, "that is no SHA-256"};
-  auto named = false;
-  auto banned = true;
-  for (uint8_t i = 0; i < shard_count; ++i) {
-    if (places_.awaits({i}))
-      return {ec::retry, "a shard is on its way here, and a case in it may name the file"};
-    if (!places_.holds({i}))
-      continue;
-    banned = banned && banned_since(hash, {i});
-    auto read = rows_.scan(keys::keepers({i}, file->id()), [&named](auto, std::string_view value) {
-      auto kept = record::decode<record::kept_file>(value);
-      named = named || !kept || kept->names != 0;
-      return !named;
-    });
-    if (!read.ok())
-      return read;
-  }
-  if (!banned)
-    return {ec::forbidden, "nobody has ordered that this file be erased"};
-  if (named)
-    return {ec::unchanged, "a case names it"};
+  auto kept = find_keeper(*file, true);
+  for (uint8_t i = 0; i < shard_count && (kept.ok() || kept.code == ec::unchanged); ++i)
+    if (places_.holds({i}) && !banned_since(hash, {i}))
+      return {ec::forbidden, "nobody has ordered that this file be erased"};
+  return kept.ok() ? erase_contents(*file) : kept;
+}
+
+/// This node may have the last copy for a shard that it has just given up.
+status file_replicator::erase_unkept(std::string_view hash, file_replicator_actions& out) {
+  out_ = &out;
+  auto file = file_ref::of(hash, 0);
+  if (!file)
+    return {ec::malformed, "that is no SHA-256"};
+  if (auto kept = find_keeper(*file, false); !kept.ok())
+    return kept;
+  file_store::wall_time spared_from{time{now_.trusted()} - limits::unkept_file_spared_for};
+  auto is_recent = false;
+  files_.list(static_cast<uint8_t>(hash.front()),
+              [&](std::string_view x, file_store::wall_time since) {
+                is_recent = is_recent || (x == hash && since > spared_from);
+              });
+  if (is_recent || (places_.moving() & ~shard_set{held_}).any())
+    return {ec::retry, "somebody may be about to keep it"};
+  return erase_contents(*file);
+}
+
+status file_replicator::erase_contents(const file_ref& file) {
+  auto hash = file.hash_bytes();
   auto is_it = [hash](const auto& x) { return x.first.file.hash_bytes() == hash; };
   auto is_in_use = [&is_it](const auto& x) {
     return is_it(x) && (x.second.check || x.second.downloads || !x.second.askers.empty());
   };
   if (std::ranges::any_of(uploads_, is_in_use))
     return {ec::retry, "it is being uploaded"};
-  auto in_bucket = has_bucket() ? erase_in_bucket(*file) : status{};
+  auto in_bucket = has_bucket() ? erase_in_bucket(file) : status{};
   if (!in_bucket.ok())
     return in_bucket;
   std::erase_if(uploads_, is_it);

@@ -59,7 +59,10 @@ inbox::rare_parts::rare_parts(inbox& owner)
       listing(owner.state_, owner.io_),
       privacy(owner.state_, owner.io_, owner.presence_, owner.receipts_, owner.pushes_),
       erasing(owner.state_, owner.io_, owner.contacts_, copies), finder(owner.state_, owner.io_),
-      keys(owner.state_, owner.io_, owner.presence_), vault(owner.state_, owner.io_) {
+      keys(owner.state_, owner.io_, owner.presence_), vault(owner.state_, owner.io_),
+      erasure(owner.state_, owner.io_, closing, files,
+              [&owner](auto& which, ec why) { owner.disconnect(which, why); }),
+      exports(owner.state_, owner.io_) {
   files.allow(owner.file_rules_);
   feed.keep(owner.keeps_notices_);
 }
@@ -164,6 +167,7 @@ bool inbox::has_entries_for(const inbox_event& x, std::span<const inbox_event> l
 void inbox::go_on() {
   if (!loaded_ || failed() || end_.has_begun())
     return;
+  member_.meter_activity();
   heads_.go_on();
   pushes_.go_on();
   index_.go_on();
@@ -370,43 +374,50 @@ void inbox::on(const token_news& x) {
     system().owners.take(x);
 }
 
-/// An order that a slow link has kept must not touch a tenant that was resumed or made again.
 void inbox::on(const tenant_news& x) {
   using enum record::tenant_order::verb;
   if (failed())
     return;
   state_.use();
   auto what = x.what.what;
-  auto is_own = state_.tenant() == x.what.tenant;
   if (what == announce || what == go_on)
-    return system().tenant.take(x);
+    system().tenant.take(x);
+  else if (what == fold_usage || what == end_usage)
+    system().usage.take(x);
+  else if (what == erase_account || what == account_purged)
+    rare().erasure.take(x);
+  else if (what == shut_out || what == end_user)
+    follow_tenant(x);
+  else
+    drop_conversation(x);
+}
+
+/// An order that a slow link has kept must not touch a tenant that was resumed or made again.
+void inbox::follow_tenant(const tenant_news& x) {
+  auto is_own = state_.tenant() == x.what.tenant;
   auto is_deleted = state_.tenant_policy.state() == wire::tenant_state::deleting;
   if (is_own
       && state_.tenant_policy.why_closed() != ec::none) // At `revoked` devices drop their cache.
     disconnect(state_.devices_online(), is_deleted ? ec::revoked : ec::locked);
-  if (what == end_user && is_own) {
+  auto ends = x.what.what == record::tenant_order::verb::end_user;
+  if (ends && is_own) {
     if (is_deleted)
       end_.begin(x);
     return;
   }
-  effect change;
-  if (what == forget_conversation)
-    change.erase(keys::unlisted(state_.id, x.confirms.conversation));
-  if (what == end_user)
-    for (auto kind : {keys::entry_kind::guest, keys::entry_kind::user})
-      change.erase(keys::tenant_entry(tenant_owner(x.what.tenant), kind, state_.id));
   auto confirm = [this, done = x.confirms] {
     state_.out->tell_relay(shard_of(done.conversation), done);
   };
-  if (what != forget_conversation)
-    return io_.commit(std::move(change), confirm);
-  io_.commit(std::move(change), [] {});
-  index_.remove(
-    x.confirms.conversation, [](auto&, auto&) { return true; },
-    [this, confirm, id = x.confirms.conversation] {
-      confirm();
-      list_.push_soon(id);
-    });
+  if (is_own && !is_deleted && state_.format >= record::format_with_lifecycle) {
+    if (!state_.account->metered)
+      io_.commit(state_.account_row(), [] {});
+    return rare().files.meter(confirm);
+  }
+  effect change;
+  if (ends)
+    for (auto kind : {keys::entry_kind::guest, keys::entry_kind::user})
+      change.erase(keys::tenant_entry(tenant_owner(x.what.tenant), kind, state_.id));
+  io_.commit(std::move(change), confirm);
 }
 
 void inbox::on(const tick& x) {

@@ -4,6 +4,7 @@
 #include "actors/core/inbox/delivery/delivery.hpp"
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
 #include "actors/core/inbox/erasing/account_closing.hpp"
+#include "actors/core/inbox/erasing/account_erasure.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/erasing/unlisted_limit.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
@@ -25,6 +26,7 @@
 #include "actors/core/inbox/people/profile.hpp"
 #include "actors/core/inbox/people/public_keys.hpp"
 #include "actors/core/inbox/people/user_contacts.hpp"
+#include "actors/core/inbox/people/user_export.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/inbox/push/pushes.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
@@ -155,6 +157,8 @@ private:
     core::finder finder;
     public_keys keys;
     user_vault vault;
+    account_erasure erasure;
+    user_export exports;
   };
 
   rare_parts& rare();
@@ -190,7 +194,8 @@ private:
              of_system(&system_state::settings), of_system(&system_state::dispatcher), app_users_,
              of_system(&system_state::id_secret), lazily(&rare_parts::finder),
              lazily(&rare_parts::keys), lazily(&rare_parts::vault), pushes_,
-             of_system(&system_state::tenant), rests_, list_);
+             of_system(&system_state::tenant), rests_, list_, lazily(&rare_parts::erasure),
+             lazily(&rare_parts::exports));
   }
 
   // What concerns several parts.
@@ -211,6 +216,7 @@ private:
   void on(const command& x);
   void on(const token_news& x);
   void on(const tenant_news& x);
+  void follow_tenant(const tenant_news& x);
   bool is_ready(const inbox_event& x, std::span<const inbox_event> later = {});
   bool has_entries_for(const inbox_event& x, std::span<const inbox_event> later);
   void take_while_ending(const inbox_event& x);
@@ -236,6 +242,7 @@ private:
   void with_oldest(record::list_place among, void (inbox::*use)(conversation_id));
   void leave_as_guest(conversation_id id);
   void forget_past(conversation_id id);
+  void drop_conversation(const tenant_news& x);
   void enters_late(conversation_id id, list_entry& x, ordinal_t before);
 
   // What operators ask (inbox_commands.cpp).

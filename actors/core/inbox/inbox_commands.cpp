@@ -3,6 +3,7 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
+#include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -30,9 +31,9 @@ size_t inbox::open() const noexcept {
 }
 
 void inbox::on(const command& x) {
-  auto needs_account =
-    !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases, resolve_name>(*x.what)
-    && !is_of_webhooks(*x.what) && !is_of_settings(*x.what);
+  auto needs_account = !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases,
+                               resolve_name, show_usage>(*x.what)
+                       && !is_of_webhooks(*x.what) && !is_of_settings(*x.what);
   if ((needs_account && !state_.account) || (state_.failed() && travels(*x.what)))
     return state_.out->outcomes.push_back(
       {x.ticket, state_.failed() ? state_.failure : ec::unknown_user});
@@ -177,6 +178,8 @@ facts inbox::describe(uint64_t unread) const {
                {"created", fact::moment{state_.account->created}},
                {"last-seen", fact::moment{state_.account->last_seen}},
                {"locked", state_.is_locked()}};
+  if (auto id = app_id_of(*state_.account); !id.empty())
+    result.emplace_back("app-id", id);
   if (!state_.account->tenant.empty())
     result.emplace_back("tenant", state_.account->tenant);
   if (!state_.account->rights.empty())

@@ -189,7 +189,7 @@ void inbox_io::answer_from_memory(const waiting_request& x, wire::server_body bo
 }
 
 void inbox_io::refuse(const waiting_request& x, const complaint& why) {
-  state_.out->count(why.code);
+  state_.out->count(why.code, x.from->tenant, state_.now);
   if (state_.failed())
     answer(x, wire::make_error(why.code, why.text));
   else

@@ -104,6 +104,8 @@ void inbox::on(const membership_change& x) {
     pushes_.before_change(x.conversation);
   effect change;
   state_.put_mailbox(change, x.conversation);
+  if (x.what.title == deleted_name)
+    state_.mark_for_purge(change);
   auto untold = renamed || (goes_on && !enters) || (fresh && box.imported != 0);
   io_.commit(std::move(change), [this, confirm, id = x.conversation, untold] {
     confirm();
@@ -206,6 +208,26 @@ void inbox::forget_past(conversation_id id) {
   index_.remove(id, check, [this, id] {
     list_.push_soon(id);
     with_oldest(list_places::past, &inbox::forget_past);
+  });
+}
+
+/// A deleted direct chat keeps the names of its users, and may have gone on before a late order.
+void inbox::drop_conversation(const tenant_news& x) {
+  auto id = x.confirms.conversation;
+  auto is_chat = x.what.what == record::tenant_order::verb::forget_chat;
+  effect change;
+  if (is_chat)
+    note_unlisted(state_, id, change);
+  else
+    change.erase(keys::unlisted(state_.id, id));
+  io_.commit(std::move(change), [] {});
+  auto is_deleted = [this, is_chat, head = x.what.number](list_entry& entry, effect& rows) {
+    state_.mark_for_purge(rows);
+    return !is_chat || !has_stay(entry.box) || entry.box.joined <= head;
+  };
+  index_.remove(id, is_deleted, [this, id, done = x.confirms] {
+    state_.out->tell_relay(shard_of(id), done);
+    list_.push_soon(id);
   });
 }
 

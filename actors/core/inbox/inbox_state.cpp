@@ -1,5 +1,6 @@
 #include "actors/core/inbox/inbox_state.hpp"
 #include "actors/core/inbox/list/list_layout.hpp"
+#include "actors/core/timeline/usage_rows.hpp"
 #include "schema/tenants.hpp"
 
 #include <algorithm>
@@ -81,8 +82,25 @@ effect inbox_state::account_row() {
     result.put(keys::tenant_entry(tenant_owner(account->tenant), keys::entry_kind::user, id),
                record::encode(record::counter{1}));
   listed.follow(id, *account, format, result);
+  meter_account(result);
   result.put(keys::account(id), record::encode(*account));
   return result;
+}
+
+void inbox_state::meter_account(effect& to) {
+  if (account->tenant.empty() || format < record::format_with_lifecycle)
+    return;
+  auto counts = is_open() && account->role == record::role::person;
+  if (std::exchange(account->metered, counts) != counts)
+    put_usage(to, tenant_tag(account->tenant), {.users = counts ? 1 : -1});
+}
+
+void inbox_state::put_usage(effect& to, uint64_t tenant, const record::usage& change) {
+  auto part = keys::usage_part::accounts;
+  auto at = usage_rows::open(
+    {tenant, part, usage_rows::period_of(now.trusted()), id, static_cast<uint64_t>(next_ticket())},
+    to);
+  to.put(at, record::encode(change));
 }
 
 void inbox_state::put_mailbox(effect& to, conversation_id conversation, bool durable) {

@@ -30,6 +30,7 @@ struct inbox_state {
   ec failure = ec::none;
   bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
   bool in_cluster = false;
+  bool has_logged_in = false;                ///< For requests only, in this step.
   uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.
   settings_ptr settings;
   std::vector<online_device> devices;
@@ -39,6 +40,8 @@ struct inbox_state {
   directory_rows listed;
   policy_view tenant_policy; ///< Of the account's tenant, or without one of the request's.
   policy_board* policies = nullptr;
+  std::optional<uint64_t>
+    tenant_users; ///< If a quota needs it to make the account, and it is known.
   stranger_rules strangers;
   const token_keys* signing = &token_keys::none();
   time_us ordered_at = 0; ///< The last time that numbered an outbox row of this inbox.
@@ -99,6 +102,18 @@ struct inbox_state {
 
   /// The account as it is to be written, with its rows in a directory.
   effect account_row();
+
+  /// Adds the account to its tenant's users, or takes it out, unless that was done. The account's
+  /// row must follow in the same append.
+  void meter_account(effect& to);
+
+  /// Puts a change of the usage of the tenant with this tenant_tag().
+  void put_usage(effect& to, uint64_t tenant, const record::usage& change);
+
+  /// Lets the next purge of each replica rewrite the files that have rows of this user.
+  void mark_for_purge(effect& to) const {
+    to.erase(keys::purge_mark(id));
+  }
 
   /// Puts the row of an active conversation. Whoever writes `durable` rows must not drop them.
   void put_mailbox(effect& to, conversation_id conversation, bool durable = true);

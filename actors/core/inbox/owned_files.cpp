@@ -53,13 +53,20 @@ record::file_usage file_usage_in(const rows& found) {
   return first<record::file_usage>(found, usage_row).value_or(record::file_usage{});
 }
 
+record::file_usage without(record::file_usage used, const file_ref& file) {
+  used.bytes -= std::min(used.bytes, file.size);
+  used.files -= std::min<uint64_t>(used.files, 1);
+  return used;
+}
+
 query row_at(const key& x) {
   return {keys::with_prefix(x)};
 }
 
 } // namespace
 
-owned_files::owned_files(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+owned_files::owned_files(inbox_state& state, inbox_io& io)
+    : state_(state), io_(io), quota_(state, io) {
   // nop
 }
 
@@ -71,11 +78,11 @@ void owned_files::decide(const waiting_request& x, const wire::put_file& body) {
     return io_.refuse(x, ec::malformed);
   asker from{x.from->session, x.what.number, scope_of(tenant_tag(x.from->tenant))};
   if (body.unnamed && body.size == limits::file_bytes_max) // A stream: what has come must fit.
-    return admit(from, {file->hash, body.offset + body.data.size()},
+    return admit(from, x.from->tenant, {file->hash, body.offset + body.data.size()},
                  [this, x, from, file = *file](bool) { put(x, from, file, false); });
   if (admitted_.contains({from.tenant, *file}))
     return put(x, from, *file, false);
-  admit(from, *file, [this, x, from, file = *file](bool kept) {
+  admit(from, x.from->tenant, *file, [this, x, from, file = *file](bool kept) {
     if (admitted_.size() >= limits::uploads_per_user)
       admitted_.clear(); // They are admitted again.
     if (!kept)
@@ -95,7 +102,7 @@ void owned_files::put(const waiting_request& x, const asker& from, const file_re
 void owned_files::on(const take_file& x) {
   state_.use();
   asker from{x.to.session, x.to.request, scope_of(x.to.tenant)};
-  admit(from, x.file, [this, x, from](bool kept) {
+  admit(from, std::string{state_.tenant()}, x.file, [this, x, from](bool kept) {
     if (kept)
       io_.commit({}, [this, x] { answer(x.to, x.file); });
     else
@@ -119,15 +126,22 @@ std::vector<query> owned_files::rows_of(file_id file, uint64_t tenant) const {
 }
 
 /// Answers if the user may not have it.
-void owned_files::admit(const asker& from, const file_ref& file, std::function<void(bool)> then) {
+void owned_files::admit(const asker& from, const std::string& tenant, const file_ref& file,
+                        std::function<void(bool)> then) {
   io_.load(rows_of(file.id(), from.tenant),
-           [this, from, file, then = std::move(then)](const rows& found) {
+           [this, from, tenant, file, then = std::move(then)](const rows& found) {
+             auto finish = [this, from, tenant, then](const complaint& why) {
+               if (why == ec::none)
+                 return then(false);
+               state_.out->count(why.code, tenant, state_.now);
+               refuse(from, why);
+             };
              if (is_kept(file, found))
                then(true);
-             else if (auto why = refusal_of(file, found); why.code != ec::none)
-               refuse(from, why);
+             else if (auto why = refusal_of(file, found); why != ec::none)
+               finish(why);
              else
-               then(false);
+               quota_.check(tenant, file.size, finish);
            });
 }
 
@@ -170,7 +184,7 @@ void owned_files::on(const file_held& x) {
 
 /// Older nodes leave the claims of a file that they release, and take the user's first usage row
 /// for the one outside of tenants.
-effect owned_files::added(const file_held& x, const rows& found) const {
+effect owned_files::added(const file_held& x, const rows& found) {
   auto kept = first<record::kept_file>(found, kept_row).value_or(record::kept_file{x.file});
   kept.since = state_.now.trusted();
   effect change;
@@ -179,14 +193,37 @@ effect owned_files::added(const file_held& x, const rows& found) const {
     return change;
   auto tenant = x.to.tenant;
   auto used = file_usage_in(found);
-  change.put(keys::file_usage(state_.id, tenant),
-             record::encode(record::file_usage{used.bytes + x.file.size, used.files + 1}));
+  put_usage(change, tenant, {used.bytes + x.file.size, used.files + 1, used.metered});
   if (tenant != 0 || !found.results[first_claim_rows].empty())
     change.put(keys::file_claim(state_.id, x.file.id(), tenant),
                record::encode(record::file_usage{x.file.size, 1}));
   if (tenant != 0 && found.results[base_usage_row].empty())
     change.put(keys::file_usage(state_.id), record::encode(record::file_usage{}));
   return change;
+}
+
+/// The tenant's usage gets all bytes that it lacks, also those from before format 13.
+void owned_files::put_usage(effect& to, uint64_t scope, record::file_usage used) {
+  auto tenant = scope != 0 ? scope : tenant_tag(state_.tenant());
+  if (tenant != 0 && state_.format >= record::format_with_lifecycle && used.bytes != used.metered) {
+    record::usage change;
+    (scope != 0 ? change.service_file_bytes : change.file_bytes) =
+      static_cast<int64_t>(used.bytes - std::exchange(used.metered, used.bytes));
+    state_.put_usage(to, tenant, change);
+    quota_.expire();
+  }
+  to.put(keys::file_usage(state_.id, scope),
+         scope != 0 && used.files == 0 ? frame{} : record::encode(used));
+}
+
+void owned_files::meter(std::function<void()> then) {
+  change_rows({query::of_row(keys::file_usage(state_.id))}, [this, then = std::move(then)](
+                                                              const rows& found) {
+    decision result{{}, then};
+    if (auto used = first<record::file_usage>(found, 0); used && used->bytes != used->metered)
+      put_usage(result.what, 0, *used);
+    return result;
+  });
 }
 
 /// Yes means that it will be here for long enough: if its grace is half over it begins
@@ -305,17 +342,36 @@ owned_files::decision owned_files::released(const record::kept_file& x, uint64_t
   if (is_claimed)
     change.erase(keys::file_claim(state_.id, file, tenant));
   if (state_.account && (is_claimed || claims.empty())) {
-    auto used = file_usage_in(found);
-    used.bytes -= std::min(used.bytes, x.file.size);
-    used.files -= std::min<uint64_t>(used.files, 1);
-    change.put(keys::file_usage(state_.id, tenant),
-               tenant != 0 && used.files == 0 ? frame{} : record::encode(used));
+    put_usage(change, tenant, without(file_usage_in(found), x.file));
   }
   for (auto& claim : claims)
     if (auto next = tenant_of_claim(claim); next != tenant)
       return {std::move(change), [this, file, next] { release(file, next); }};
   change.erase(keys::kept_file(state_.id, file));
   return {std::move(change), [] {}};
+}
+
+void owned_files::release_at_once(const std::vector<file_id>& files, release_taker with,
+                                  std::function<void()> then) {
+  std::vector<query> queries{query::of_row(keys::file_usage(state_.id))};
+  for (auto file : files)
+    queries.push_back(query::of_row(keys::kept_file(state_.id, file)));
+  change_rows(std::move(queries),
+              [this, with = std::move(with), then = std::move(then)](const rows& found) {
+                decision result{{}, then};
+                auto used = first<record::file_usage>(found, 0).value_or(record::file_usage{});
+                std::vector<std::string> hashes;
+                for (size_t i = 1; i < found.results.size(); ++i)
+                  if (auto kept = first<record::kept_file>(found, i); kept && kept->names == 0) {
+                    used = without(used, kept->file);
+                    hashes.emplace_back(kept->file.hash_bytes());
+                    result.what.erase(keys::kept_file(state_.id, kept->file.id()));
+                  }
+                if (!hashes.empty())
+                  put_usage(result.what, 0, used);
+                with(std::move(hashes), result.what);
+                return result;
+              });
 }
 
 bool owned_files::is_avatar(const file_ref& file) const {

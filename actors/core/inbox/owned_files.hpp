@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/inbox/tenants/file_quota.hpp"
 
 #include <functional>
 #include <set>
@@ -40,6 +41,15 @@ public:
   void on(const naming_change& x);
   void on(const unneeded_file& x);
 
+  /// Adds files of earlier formats to the usage of the user's tenant.
+  void meter(std::function<void()> then);
+
+  /// Releases those of the files that nothing names, without their grace. `with` gets their hashes,
+  /// and adds rows to the same append.
+  using release_taker = std::function<void(std::vector<std::string>, effect&)>;
+  void release_at_once(const std::vector<file_id>& files, release_taker with,
+                       std::function<void()> then);
+
   bool idle() const noexcept {
     return changes_.empty();
   }
@@ -57,10 +67,12 @@ private:
   };
 
   void put(const waiting_request& x, const asker& from, const file_ref& file, bool kept);
-  void admit(const asker& from, const file_ref& file, std::function<void(bool)> then);
+  void admit(const asker& from, const std::string& tenant, const file_ref& file,
+             std::function<void(bool)> then);
   uint64_t scope_of(uint64_t tenant) const noexcept;
   std::vector<query> rows_of(file_id file, uint64_t tenant) const;
-  effect added(const file_held& x, const rows& found) const;
+  effect added(const file_held& x, const rows& found);
+  void put_usage(effect& to, uint64_t scope, record::file_usage used);
   void release(file_id file, uint64_t tenant);
   decision released(const record::kept_file& x, uint64_t tenant, const rows& found);
   complaint refusal_of(const file_ref& file, const rows& found) const;
@@ -76,6 +88,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   file_rules rules_;
+  file_quota quota_;
   std::set<std::pair<uint64_t, file_ref>> admitted_; ///< By tenant: allowed, and not stored yet.
   fifo<change> changes_;
 };

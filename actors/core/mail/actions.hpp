@@ -48,6 +48,7 @@ struct actions {
   std::vector<outcome> outcomes;
   std::vector<push_job> pushes;
   std::vector<preview_job> previews;
+  std::vector<erasure_job> erasures;
 
   // Where what a step does is counted and followed, if anybody cares.
   parley::meters* meters = nullptr;
@@ -58,9 +59,9 @@ struct actions {
       meters->add(what, n);
   }
 
-  void count(ec refused_for) const noexcept {
+  void count(ec refused_for, std::string_view tenant, moment now) const {
     if (meters != nullptr)
-      meters->refused(refused_for);
+      meters->refused(refused_for, tenant, now.steady);
   }
 
   /// Since `begun`, if that is known.

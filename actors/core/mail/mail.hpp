@@ -572,6 +572,14 @@ struct preview_job {
   std::string link;
 };
 
+/// Asks this node to have the disks of all nodes purged, once all that is erased is hidden. The
+/// user's inbox then gets `account_purged`, or asks again.
+struct erasure_job {
+  outbox_confirmed confirms; ///< Of the inbox's reminder.
+  uint64_t step = 0;
+  std::vector<std::string> files{}; ///< They are deleted unless somebody keeps them.
+};
+
 // -- to the file replicator ------------------------------------------------------------
 
 /// A piece of a file that a user puts. The view of `data` points into `bytes`.

@@ -107,6 +107,10 @@ struct origin {
   }
 };
 
+/// The sender() of a quiet origin without a device. Only a scheduled message has it, and its
+/// counter is the id under which it was scheduled.
+inline constexpr device_id scheduler_device{~uint64_t{0}};
+
 /// What the node does in somebody's name, without a connection.
 inline origin on_behalf_of(std::string_view name, std::string_view tenant = {}) {
   auto is_service = name == service_name;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/base/rate_limit.hpp"
 #include "actors/core/policy/word_filter.hpp"
 #include "schema/ids.hpp"
 #include "schema/record.hpp"
@@ -20,6 +21,8 @@ struct policy {
   std::shared_ptr<const word_filter> words{}; ///< Null if all lists are empty.
   std::chrono::microseconds read_at{};
   bool has_tombstone = false; ///< A tenant of this name was deleted at some time.
+  wire::quotas quotas{};
+  std::shared_ptr<rate_limit> messages{}; ///< With that quota. Each later copy has the same one.
 };
 
 /// The policies that the rooms and inboxes of a node have read of late, by the inbox that owns

@@ -33,8 +33,10 @@ bool policy_view::renew(std::string_view name, user_id owner, policy_board* boar
          policy next;
          next.has_tombstone = !(*found)[2].empty();
          for (auto& x : (*found)[0])
-           if (auto tenant = record::decode<record::tenant>(x.value.bytes()))
+           if (auto tenant = record::decode<record::tenant>(x.value.bytes())) {
              next.state = tenant->state;
+             next.quotas = tenant->quotas;
+           }
          for (auto& x : (*found)[1])
            if (auto version = record::decode<record::counter>(x.value.bytes()))
              next.words_version = version->value;
@@ -73,6 +75,11 @@ void policy_view::read_words(policy next, user_id owner, policy_board* board, co
 
 void policy_view::learn(policy x, user_id owner, policy_board* board, time now) {
   x.read_at = now;
+  if (x.quotas.messages_per_minute != 0) {
+    auto before = board != nullptr ? board->find(owner) : known_;
+    auto is_same = before && before->quotas.messages_per_minute == x.quotas.messages_per_minute;
+    x.messages = is_same ? before->messages : std::make_shared<rate_limit>();
+  }
   if (board != nullptr) {
     // If rows have changed during the read, these may be the older ones. They serve only this view.
     if (std::exchange(changes_, board->changes()) != board->changes())
@@ -87,6 +94,12 @@ void policy_view::learn(policy x, user_id owner, policy_board* board, time now) 
 void policy_view::give_up(time now) {
   until_ = now + time{limits::policy_fresh_for} / (known_ ? 1 : 10);
   reading_ = false;
+}
+
+policy_view::time policy_view::take_message(time now) const {
+  auto count = known_->quotas.messages_per_minute;
+  rate allowed{time{std::chrono::minutes{1}} / count, count};
+  return known_->messages->take(allowed, now) ? time{} : allowed.every;
 }
 
 complaint policy_view::failure() const {

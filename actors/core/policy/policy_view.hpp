@@ -14,6 +14,11 @@ inline complaint no_such_type(std::string_view name) {
   return {ec::malformed, "there is no room type '" + std::string{name} + "'"};
 }
 
+inline std::string over_quota(std::string_view quota, uint64_t limit) {
+  return "the tenant has reached its quota '" + std::string{quota} + "' of "
+         + std::to_string(limit);
+}
+
 /// The policy of one tenant or room type, as a room or an inbox knows it. It is renewed when a
 /// request needs it, so those who are idle pay nothing.
 class policy_view {
@@ -59,6 +64,17 @@ public:
 
   /// Returns why the tenant's users and bound keys are kept out now.
   complaint why_closed() const;
+
+  wire::quotas quotas() const noexcept {
+    return known_ ? known_->quotas : wire::quotas{};
+  }
+
+  bool limits_messages() const noexcept {
+    return known_ && known_->messages;
+  }
+
+  /// Counts a message against that quota and returns 0, or returns how long its sender has to wait.
+  time take_message(time now) const;
 
   const word_filter* words() const noexcept {
     return known_ ? known_->words.get() : nullptr;

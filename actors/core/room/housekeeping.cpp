@@ -110,6 +110,7 @@ void housekeeping::delete_some(const rows& found) {
   x.pins.clear();
   x.access = wire::room_access::closed;
   x.open = x.managed = false;
+  log_.mark_for_purge();
   log_.put_conversation();
 }
 

@@ -42,7 +42,7 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
 }
 
 room::rare_parts::rare_parts(room& owner)
-    : end(owner.state_, owner.log_, owner.reads_, cases),
+    : end(owner.state_, owner.log_, owner.reads_, cases, owner.kept_),
       trail(owner.state_, owner.log_, owner.reads_, owner.online_),
       cases(owner.state_, owner.log_, owner.reads_),
       chores(owner.state_, owner.log_, owner.reads_, cases),
@@ -188,6 +188,12 @@ void room::load(const rows& found) {
       log_.skip_version(row->version);
       relay({*std::move(row), {}, 0});
     }
+  if (conversation && conversation->deletion != 0) {
+    rare().end.resume_deletion();
+    for (auto& x : early.commands)
+      state_.out->outcomes.push_back({x.ticket, rare().end.refusal()});
+    return;
+  }
   for (auto& [user, x] : early.rests)
     decide_rest(x);
   for (auto& x : early.commands)
@@ -349,7 +355,8 @@ void room::on(const tenant_news& x) {
 
 /// An order that a slow link has kept must not end a tenant that was made again.
 void room::follow_end_order() {
-  auto is_here = state_.row_written && state_.tenant == end_order_->what.tenant;
+  auto is_here = end_order_->what.what == record::tenant_order::verb::end_conversation
+                 && state_.row_written && state_.tenant == end_order_->what.tenant;
   if (is_here && !policies_.know())
     return;
   auto order = std::exchange(end_order_, nullptr);
@@ -364,12 +371,11 @@ void room::take_while_ending(room_event& x) {
   if (auto order = std::get_if<tenant_news>(&x))
     rare().end.begin(*order);
   if (auto given = std::get_if<command>(&x))
-    state_.out->outcomes.push_back({given->ticket, ec::unknown_conversation});
+    state_.out->outcomes.push_back({given->ticket, rare().end.refusal()});
   if (auto asked = std::get_if<requests>(&x))
     for (auto& item : asked->items)
-      state_.out->answer(
-        asked->from->session, item.number,
-        wire::encode_answer(item.number, wire::make_error(ec::unknown_conversation)));
+      state_.out->answer(asked->from->session, item.number,
+                         wire::encode_answer(item.number, wire::make_error(rare().end.refusal())));
   run();
 }
 
@@ -450,11 +456,11 @@ std::chrono::microseconds room::patience() const {
 // -- requests -----------------------------------------------------------------------------
 
 void room::run() {
-  if (end_order_ && loaded_ && !failed())
+  if (end_order_ && loaded_ && !failed() && !is_ending())
     follow_end_order();
   if (is_ending()) {
     for (; !backlog_.empty(); backlog_.pop_front())
-      log_.refuse(backlog_.front(), ec::unknown_conversation);
+      log_.refuse(backlog_.front(), rare().end.refusal());
     log_.flush();
     if (!failed())
       rare().end.is_done() ? fail(ec::retry) : rare().end.go_on();
@@ -462,8 +468,11 @@ void room::run() {
   }
   if (state_.due != 0 && !failed())
     rare().imports.end_if_given_up();
-  while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy() && take_turn())
+  while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy() && take_turn()) {
     log_.flush_if_complete();
+    if (is_ending())
+      return run();
+  }
   tasks_.follow_timer();
   log_.flush();
   if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))

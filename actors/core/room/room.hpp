@@ -244,7 +244,8 @@ private:
       lazily(&rare_parts::reactions), lazily(&rare_parts::followers),
       lazily(&rare_parts::disappearing), member_keys_, lazily(&rare_parts::rosters),
       lazily(&rare_parts::verdicts), lazily(&rare_parts::annotations), lazily(&rare_parts::polls),
-      lazily(&rare_parts::signals), lazily(&rare_parts::reminders), lazily(&rare_parts::scheduled));
+      lazily(&rare_parts::signals), lazily(&rare_parts::reminders), lazily(&rare_parts::scheduled),
+      lazily(&rare_parts::end));
   }
 
   head head_for(user_id member) const;

@@ -7,6 +7,7 @@
 #include "schema/tenants.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace parley::core {
 
@@ -18,8 +19,21 @@ std::string_view audit_name(const wire::client_body& x) {
     return "login-by-token";
   else if (login != nullptr && !login->jwt.empty())
     return "login-by-jwt";
-  return row_of(x).audited;
+  auto exported = std::get_if<wire::export_user>(&x);
+  return exported != nullptr && !exported->page.empty() ? "" : row_of(x).audited;
 }
+
+std::string_view audited_tenant(const origin& who, const wire::client_body& x) {
+  if (auto deletion = std::get_if<wire::delete_tenant>(&x))
+    return is_tenant_name(deletion->tenant) ? deletion->tenant : "";
+  if (auto quotas = std::get_if<wire::put_quotas>(&x))
+    return quotas->tenant;
+  return row_of(x).feature == wire::feature_lifecycle ? who.tenant : std::string_view{};
+}
+
+/// The lines of these are never dropped if the request has succeeded.
+constexpr std::array<std::string_view, 5> always_audited{
+  "close-account", "delete-tenant", "delete-conversation", "erase-user", "export-user"};
 
 /// Whether a password in it is compared with that of an account.
 bool tries_password(const wire::client_body& x) {
@@ -58,10 +72,10 @@ void login_attempts::watch(const origin& who, const request& x) {
     return;
   auto subject = named_user(x.body);
   auto user = subject.empty() ? who.name : *normalize_name(subject);
-  auto deletion = std::get_if<wire::delete_tenant>(&x.body);
-  auto names_tenant = deletion != nullptr && is_tenant_name(deletion->tenant);
+  auto deletion = std::get_if<wire::delete_conversation>(&x.body);
   watched_.push_back({x.number, what, std::move(user), tries_password(x.body),
-                      names_tenant ? std::string{deletion->tenant} : ""});
+                      std::string{audited_tenant(who, x.body)},
+                      deletion != nullptr ? deletion->conversation : conversation_id{}});
 }
 
 std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number, ec outcome,
@@ -79,16 +93,16 @@ std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number
   auto not_now = retry_after(outcome) && outcome != ec::too_many_attempts;
   auto comes_back = outcome == ec::none && x.what == "login-by-token";
   auto comes_in = outcome == ec::none && (x.what == "login" || x.what == "register");
-  auto deletes = outcome == ec::none && (x.what == "close-account" || x.what == "delete-tenant");
+  auto is_kept = outcome == ec::none && std::ranges::count(always_audited, x.what) != 0;
   if (not_now || comes_back)
     return std::nullopt;
-  if (!comes_in && !deletes) {
+  if (!comes_in && !is_kept) {
     auto drops = !from.told.take(told_rate, now);
     auto is_marked = from.drops_lines.exchange(drops);
     if (drops)
       return is_marked ? std::nullopt : std::optional{line{"lines-dropped", "-", ec::too_fast}};
   }
-  return line{x.what, std::move(x.user), outcome, std::move(x.tenant)};
+  return line{x.what, std::move(x.user), outcome, std::move(x.tenant), x.conversation};
 }
 
 } // namespace parley::core

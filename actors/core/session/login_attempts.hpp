@@ -24,7 +24,8 @@ public:
     std::string_view what;
     std::string user; ///< Whom it is about.
     ec outcome = ec::none;
-    std::string tenant{}; ///< The one that the request deletes.
+    std::string tenant{};           ///< The one that the request changes, or deletes or exports in.
+    conversation_id conversation{}; ///< The one that it deletes.
   };
 
   login_attempts(session_commons& node, address_limits::entry* from) : node_(node), from_(from) {
@@ -61,6 +62,7 @@ private:
     std::string user;
     bool password; ///< Holds one, which may be wrong.
     std::string tenant;
+    conversation_id conversation;
   };
 
   session_commons& node_;

@@ -336,6 +336,12 @@ struct body_check {
     return check_prefix(x);
   }
 
+  template <class T>
+    requires std::same_as<T, wire::export_user> || std::derived_from<T, wire::erase_account>
+  complaint operator()(const T& x) const {
+    return normalize_name(x.name) ? ec::none : ec::bad_name;
+  }
+
   complaint operator()(const wire::list_blocks& x) const {
     return normalize_name(x.name) ? ec::none : ec::bad_name;
   }

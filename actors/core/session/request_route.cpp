@@ -54,7 +54,8 @@ struct request_route::by_contents {
   }
 
   template <class T>
-    requires is_among<T, wire::put_tenant, wire::get_tenant, wire::delete_tenant>
+    requires is_among<T, wire::put_tenant, wire::get_tenant, wire::delete_tenant, wire::get_usage,
+                      wire::put_quotas>
   decider operator()(const T& x) const {
     return tenant_owner(x.tenant);
   }

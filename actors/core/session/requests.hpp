@@ -78,6 +78,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_changes, record::format_with_changes},
   {wire::feature_additions, record::format_with_additions},
   {wire::feature_exact_list, record::format_with_list_index},
+  {wire::feature_lifecycle, record::format_with_lifecycle},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -127,6 +128,14 @@ consteval request_extras of_policy(bool paged = false, std::string_view audited 
 consteval request_extras of_additions(bool paged = false) {
   return {
     .format = record::format_with_additions, .feature = wire::feature_additions, .paged = paged};
+}
+
+/// Returns the extras that requests of the feature `lifecycle` share.
+consteval request_extras of_lifecycle(bool paged = false, std::string_view audited = {}) {
+  return {.format = record::format_with_lifecycle,
+          .feature = wire::feature_lifecycle,
+          .paged = paged,
+          .audited = audited};
 }
 
 /// How each request is routed, and which nodes know it. `access/access_table.hpp` says who may send
@@ -277,6 +286,13 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::read_all>("readAll", by::inbox, of_additions()),
   row_for<wire::query_rooms>("queryRooms", by::named_inbox, of_additions(true)),
   row_for<wire::ask_delivery>("delivery", by::named_inbox, of_additions(true)),
+  row_for<wire::delete_conversation>("deleteConversation", by::room,
+                                     of_lifecycle(false, "delete-conversation")),
+  row_for<wire::export_user>("exportUser", by::named_inbox, of_lifecycle(true, "export-user")),
+  row_for<wire::erase_account>("eraseUser", by::named_inbox, of_lifecycle(false, "erase-user")),
+  row_for<wire::get_erasure>("getErasure", by::named_inbox, of_lifecycle()),
+  row_for<wire::get_usage>("usage", by::contents, of_lifecycle(true)),
+  row_for<wire::put_quotas>("putQuotas", by::contents, of_lifecycle(false, "put-quotas")),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

@@ -14,6 +14,7 @@
 #include "schema/limits/additions.hpp"
 #include "schema/limits/growing.hpp"
 #include "schema/limits/messages.hpp"
+#include "schema/limits/policy.hpp"
 
 #include <algorithm>
 #include <array>
@@ -34,6 +35,11 @@ ec outcome_of(const frame& answer) {
 /// Whether who asks is somebody else from its answer on.
 bool logs_in(const wire::client_body& x) {
   return wire::is_any<wire::login, wire::quiet_login, wire::ticket_login, wire::act_for>(x);
+}
+
+/// One HTTP request makes several of these, and an `ack` is nobody's wish.
+bool is_counted_for_tenant(const wire::client_body& x) {
+  return !logs_in(x) && !wire::is_any<wire::ack, wire::resolve>(x);
 }
 
 const origin anonymous_caller{};
@@ -136,6 +142,9 @@ void session::take(request&& x) {
   if (std::holds_alternative<wire::pong>(x.body))
     return;
   host_.trace_request(x);
+  if (!who_->tenant.empty() && is_counted_for_tenant(x.body)
+      && ++unreported_ == limits::requests_per_report)
+    report_traffic();
   if (auto wrong = check(x); wrong != ec::none)
     return refuse(x.number, wrong.code, wrong.text);
   if (node_.agreed_format < record::format_version)
@@ -149,6 +158,11 @@ void session::take(request&& x) {
   if (who_->is_trusted() && !log_read(x.body))
     return refuse(x.number, ec::overloaded);
   route(std::move(x));
+}
+
+void session::report_traffic() {
+  if (auto count = std::exchange(unreported_, 0); count != 0)
+    node_.meters.tenants.add(who_->tenant, count, 0, heard_at_);
 }
 
 /// Returns false if the request needs a line in the log of reads, and that takes none now.
@@ -267,10 +281,12 @@ void session::route(request&& x) {
     return refuse(x.number, ec::retry);
   if (std::holds_alternative<wire::prove>(x.body))
     bind_to_certificate(x);
-  if (logs_in(x.body) && !std::holds_alternative<wire::act_for>(x.body))
+  if (logs_in(x.body) && !std::holds_alternative<wire::act_for>(x.body)) {
+    report_traffic();
     who_ = std::make_shared<const origin>(origin{.session = who_->session,
                                                  .address = std::string{attempts_.address()},
                                                  .tenant = tenant_named_in(x.body)});
+  }
   x.probing =
     who_->confined ? may_probe(x.body) : node_.name_misses.is_probing(who_->user, heard_at_);
   auto to = route_.of(*who_, x.body);
@@ -448,6 +464,7 @@ void session::change_rights(right_set denied) {
 
 /// Over HTTP one connection serves many users: nothing of the last one may stay.
 void session::become(origin_ptr who) {
+  report_traffic();
   who_ = std::move(who);
   expires_at_ = who_->lasts.count() == 0 ? never : host_.now() + who_->lasts;
   phase_ = phase::logged_in;
@@ -474,7 +491,7 @@ void session::answer(uint64_t number, wire::server_body body) {
 void session::refuse(uint64_t number, ec code, std::string_view text) {
   note(number, code);
   host_.trace_answer(number, code);
-  node_.meters.refused(code);
+  node_.meters.refused(code, who_->tenant, heard_at_);
   if (!text.empty())
     return answer(number, wire::make_error(code, text));
   auto bytes = wire::refusal(number, code);

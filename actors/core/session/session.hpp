@@ -101,6 +101,7 @@ private:
   complaint check_wide(const wire::client_body& x) const;
   complaint check_reserved(const wire::client_body& x) const;
   bool log_read(const wire::client_body& x);
+  void report_traffic();
   bool enter_again(const request& x);
   static void replace_body(request& x, const wire::client_body& body);
   void bind_to_certificate(request& x) const;
@@ -171,6 +172,7 @@ private:
   time heard_at_{};
   time expires_at_ = never; ///< With its short token.
   time had_to_wait_at_{};   ///< Because the node was too busy.
+  uint32_t unreported_ = 0; ///< Requests that the tenant's traffic does not have yet.
   bool pinged_ = false;
   bool reads_ = true;        ///< False while the client leaves too much unread.
   bool inbox_ended_ = false; ///< Its next life must be told who is here.

@@ -15,6 +15,7 @@ void session::step(tick) {
   auto now = host_.now();
   if (phase_ == phase::closing)
     return;
+  report_traffic();
   go_on_reading();
   auto timed = !host_.speaks_http();
   if (timed && now >= expires_at_)
@@ -117,6 +118,7 @@ void session::closed() {
 void session::give_everything_back() {
   if (std::exchange(gone_, true))
     return;
+  report_traffic();
   auto may_be_in = !credit_.empty() && !held_login_; // If the answer to a login is on its way.
   who_->end.leave();
   if (earlier_who_)

@@ -211,13 +211,15 @@ void outbox_relay::deliver(delivery& x) {
 /// not come behind the order to forget the conversation.
 void outbox_relay::deliver_tenant_order(const delivery& x) {
   auto changes_lists = [](const auto& y) { return !y.second.row.members.empty(); };
-  if (x.row.order.what == record::tenant_order::verb::forget_conversation
+  using enum record::tenant_order::verb;
+  auto what = x.row.order.what;
+  if ((what == forget_conversation || what == forget_chat)
       && std::any_of(rows_.lower_bound({x.row.conversation, 0}),
                      rows_.upper_bound({x.row.conversation, UINT64_MAX}), changes_lists))
     return;
   for (auto to : x.missing) {
     tenant_news news{{x.row.conversation, x.row.version, to}, x.row.order};
-    if (news.what.what == record::tenant_order::verb::end_conversation)
+    if (what == end_conversation || what == delete_conversation)
       out_->rooms.push_back({same_bits<conversation_id>(to), std::move(news)});
     else
       out_->inboxes.push_back({to, std::move(news)});
@@ -257,7 +259,8 @@ bool outbox_relay::waits_for_earlier(const record::outbox& x, user_id guest) con
 /// Whether an earlier row is still on its way, from which an inbox may copy what is erased.
 bool outbox_relay::may_be_copied(const record::outbox& x) const {
   auto is_news = [](const auto& y) {
-    return y.second.row.wipe.by.empty() && !y.second.row.closing && y.second.row.note.users.empty();
+    auto& row = y.second.row;
+    return row.wipe.by.empty() && !row.closing && row.note.users.empty() && row.ordered.empty();
   };
   return std::any_of(rows_.lower_bound({x.conversation, 0}),
                      rows_.lower_bound({x.conversation, x.version}), is_news);
@@ -271,7 +274,7 @@ void outbox_relay::repeat_later(delivery& x) {
 
 void outbox_relay::answer(delivery& x, bool pending) {
   x.answer_at = never;
-  auto seq = x.row.contacts.empty() ? x.row.version : 0; // Of the event.
+  auto seq = x.row.contacts.empty() && x.row.ordered.empty() ? x.row.version : 0; // Of the event.
   if (auto request = std::exchange(x.request, 0); request != 0)
     out_->answer(x.answer_to, request,
                  wire::encode_answer(request, wire::change{x.row.conversation, seq, pending}));

@@ -7,6 +7,7 @@
 #include "actors/core/shard/shard_route.hpp"
 #include "actors/core/shard/subscriptions.hpp"
 #include "actors/core/shard/timer_watch.hpp"
+#include "actors/core/shard/usage_sweep.hpp"
 #include "actors/core/shard/watchers.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/engine.hpp"
@@ -47,7 +48,7 @@ public:
   using inboxes = residents<user_id, typename Host::inbox, inbox_event>;
 
   shard(shard_id id, node_id self, Host& host)
-      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id), timers_(id) {
+      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id), usage_(id), timers_(id) {
     // nop
   }
 
@@ -64,6 +65,7 @@ public:
       relay_ = host_.begin_relay(life{host_.next_writer(), epoch});
       sweep_.lead(host_.now());
       contacts_.lead(host_.now());
+      usage_.lead(host_.now());
       timers_.lead(host_.now());
     }
     if (change.unsure)
@@ -198,6 +200,11 @@ public:
         std::visit([this](auto id) { this->wake_if_asleep(id); }, owner);
       return;
     }
+    if (x.token == usage_sweep::token) {
+      if (usage_sweep::has_found(x) && route_.leading())
+        give(nobody_in(id_), tenant_news{{}, {record::tenant_order::verb::fold_usage}});
+      return;
+    }
     if (contact_sweep::asked(x.token)) {
       for (auto user : contacts_.answered(x, host_.now()))
         wake_if_asleep(user);
@@ -295,6 +302,7 @@ public:
       actions out;
       sweep_.tick(now, out);
       contacts_.tick(now, out);
+      usage_.tick(now, out);
       timers_.tick(now, out);
       host_.carry(std::move(out));
     }
@@ -341,7 +349,8 @@ private:
   using mail_batch = std::variant<room_mails, inbox_mails, relay_mail, tell, arrived_mails>;
 
   std::chrono::microseconds next_sweep() const noexcept {
-    return std::min({sweep_.next_deadline(), contacts_.next_deadline(), timers_.next_deadline()});
+    return std::min({sweep_.next_deadline(), contacts_.next_deadline(), usage_.next_deadline(),
+                     timers_.next_deadline()});
   }
 
   void end_residents() {
@@ -359,6 +368,7 @@ private:
     watchers_.clear();
     sweep_.rest();
     contacts_.rest();
+    usage_.rest();
     timers_.rest();
   }
 
@@ -569,6 +579,7 @@ private:
   watchers watchers_;
   retention_sweep sweep_;
   contact_sweep contacts_;
+  usage_sweep usage_;
   timer_watch timers_;
 };
 

@@ -29,12 +29,10 @@ using http_figures = std::map<std::string_view, route_figures>;
 class http_meters {
 public:
   void add(const http_outcome& x) {
-    auto us = static_cast<uint64_t>(x.took.count());
     std::lock_guard guard{mutex_};
     auto& route = routes_[x.route];
     ++route.by_status[x.status];
-    ++route.took.counts[durations::bucket_of(us)];
-    route.took.sum_us += us;
+    route.took.add(x.took);
   }
 
   http_figures read() const {

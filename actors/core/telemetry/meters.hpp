@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/telemetry/tenant_traffic.hpp"
 #include "schema/error.hpp"
 
 #include <array>
@@ -76,6 +77,12 @@ struct durations {
     return bucket < buckets ? bucket : buckets - 1;
   }
 
+  void add(std::chrono::microseconds time) noexcept {
+    auto us = time.count() > 0 ? static_cast<uint64_t>(time.count()) : 0;
+    ++counts[bucket_of(us)];
+    sum_us += us;
+  }
+
   /// In microseconds, what everything in the bucket is below.
   static constexpr uint64_t end_of(size_t bucket) noexcept {
     return bucket < 4 ? bucket + 1 : (bucket % 4 + 5) << (bucket / 4 - 1);
@@ -103,6 +110,13 @@ public:
     raise(mine().refusals[static_cast<size_t>(why)], 1);
   }
 
+  /// The same, and it is a failure of that tenant, if there is one.
+  void refused(ec why, std::string_view tenant, std::chrono::microseconds now) {
+    refused(why);
+    if (!tenant.empty() && why != ec::unchanged)
+      tenants.add(tenant, 0, 1, now);
+  }
+
   void took(stage what, std::chrono::microseconds time) noexcept {
     auto us = time.count() > 0 ? static_cast<uint64_t>(time.count()) : 0;
     auto& to = mine().times[static_cast<size_t>(what)];
@@ -113,6 +127,8 @@ public:
   uint64_t total(counted what) const noexcept;
   uint64_t total(ec refused_for) const noexcept;
   durations total(stage what) const noexcept;
+
+  tenant_traffic tenants;
 
 private:
   using number = std::atomic<uint64_t>;

@@ -37,10 +37,8 @@ public:
   }
 
   void took(durations webhook_figures::* what, std::chrono::microseconds time) {
-    auto us = time.count() > 0 ? static_cast<uint64_t>(time.count()) : 0;
     std::lock_guard guard{mutex_};
-    ++(now_.*what).counts[durations::bucket_of(us)];
-    (now_.*what).sum_us += us;
+    (now_.*what).add(time);
   }
 
   void waits(uint64_t count, time_us oldest) {

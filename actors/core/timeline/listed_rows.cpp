@@ -1,5 +1,6 @@
 #include "actors/core/timeline/listed_rows.hpp"
 
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
 #include "schema/limits/cluster.hpp"
@@ -125,7 +126,8 @@ void listed_rows::add_account(user_id id, std::string_view row) {
                       {"service", x->role == record::role::service},
                       {"created", fact::moment{x->created}},
                       {"last-seen", fact::moment{x->last_seen}},
-                      {"closed", x->closed != 0}}},
+                      {"closed", x->closed != 0},
+                      {"app-id", app_id_of(*x)}}},
                     x->tenant);
   for (auto& key : x->keys)
     add_item({"key",
@@ -148,7 +150,8 @@ void listed_rows::add_room(conversation_id id, std::string_view row) {
                {"created", fact::moment{x->created}},
                {"keep-seconds", x->keep.seconds},
                {"keep-messages", x->keep.messages},
-               {"dissolved", x->dissolved}}},
+               {"dissolved", x->dissolved},
+               {"key", x->key}}},
              x->tenant);
 }
 
@@ -163,7 +166,8 @@ void listed_rows::add_tenant(std::string_view row) {
                     {{"state", state < states.size() ? states[state] : "unknown"},
                      {"created", fact::moment{x->created}},
                      {"deleted-conversations", x->deleted_conversations},
-                     {"deleted-users", x->deleted_users}}});
+                     {"deleted-users", x->deleted_users},
+                     {"delete-at", fact::moment{x->delete_at}}}});
 }
 
 facts listed_rows::page() const {

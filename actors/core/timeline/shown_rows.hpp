@@ -30,7 +30,8 @@ inline wire::user_profile profile_of(user_id id, const record::account& x, bool 
 }
 
 inline wire::tenant shown_tenant(const record::tenant& x) {
-  return {x.name, x.created, x.state, x.deleted_conversations, x.deleted_users, x.delete_at};
+  return {x.name,          x.created,   x.state, x.deleted_conversations,
+          x.deleted_users, x.delete_at, x.quotas};
 }
 
 /// Returns the room without its data. Only services get the app's key.

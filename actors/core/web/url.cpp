@@ -22,6 +22,15 @@ nlohmann::json names_between_commas(std::string_view value) {
   return result;
 }
 
+/// A tag may have a comma, so a list of tags may also be written in JSON.
+nlohmann::json array_of_texts(std::string_view x) {
+  auto result =
+    x.starts_with(R"([")") ? nlohmann::json::parse(x, nullptr, false) : nlohmann::json{};
+  return result.is_array() && std::ranges::all_of(result, [](auto& y) { return y.is_string(); })
+           ? result
+           : nlohmann::json{};
+}
+
 } // namespace
 
 std::optional<std::string> decode_percent(std::string_view text) {
@@ -66,7 +75,9 @@ nlohmann::json read_query(std::string_view query) {
       throw wire::bad_json{"'" + *name
                            + "' appears twice in the query; send a list as one comma-separated "
                              "value"};
-    if (*name == "names" && written.find_first_of(",:") != std::string_view::npos)
+    if (auto list = *name == "tags" ? array_of_texts(*value) : nlohmann::json{}; list.is_array())
+      result[*name] = std::move(list);
+    else if (*name == "names" && written.find_first_of(",:") != std::string_view::npos)
       result[*name] = names_between_commas(written);
     else
       result[*name] = *std::move(value);

@@ -1,5 +1,6 @@
 #include "actors/core/webhooks/event_data.hpp"
 
+#include "actors/core/mail/origin.hpp"
 #include "schema/id_text.hpp"
 #include "schema/json/facts.hpp"
 #include "schema/json/json.hpp"
@@ -107,7 +108,7 @@ bool is_sealed(const wire::message& x) {
 void append_members(std::string& out, nlohmann::json x, bool content) {
   if (!content)
     for (auto name : {"text", "body", "file", "attachments", "location", "reaction", "data",
-                      "title", "label", "mention_spans", "summary", "push", "poll"})
+                      "title", "label", "mention_spans", "summary", "push", "poll", "options"})
       x.erase(name);
   auto text = x.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   out.append(text, 1, text.size() - 2);
@@ -125,9 +126,6 @@ void append_context(std::string& out, const conversation_events& in, const wire:
   if (!other->sees)
     out += R"(,"held":true)";
 }
-
-/// The sender of a scheduled message, whose counter is the id under which it was scheduled.
-constexpr device_id scheduler_device{~uint64_t{0}};
 
 /// Adds what the webhook wants `with` its events.
 void append_extras(std::string& out, const webhook& hook, const event_context& context,

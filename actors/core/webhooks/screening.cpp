@@ -38,7 +38,7 @@ void screening::step(conversation_id to, requests what, moment now, webhook_acti
     auto is_question = hook() != nullptr && question_for(*hook(), from, to, x.body).has_value();
     auto& own = lines_[from.user];
     if (!own.has_room_for(is_question)) {
-      out.count(ec::too_fast);
+      out.count(ec::too_fast, from.tenant, now);
       wire::error why{ec::too_fast, "earlier messages are still being checked", true,
                       limits::before_send_pause.count()};
       out.answer(from.session, x.number, wire::encode_answer(x.number, why));

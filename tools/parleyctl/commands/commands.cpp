@@ -4,6 +4,8 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
+#include "schema/tenants.hpp"
+#include "schema/text/month.hpp"
 #include "tools/client/secret_file.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/ask.hpp"
@@ -124,6 +126,7 @@ commands::commands(CLI::App& app, options& out) : out_(out) {
   add_actors(app);
   add_inspect(app);
   add_trace(app);
+  add_usage(app);
   add_orders(app);
   add(app, "drain", "Moves clients to other nodes and accepts no new ones; the node keeps running",
       [this] { out_.question = admin::start_drain{}; });
@@ -239,6 +242,19 @@ void commands::add_inspect(CLI::App& app) {
   auto peer = add(*inspect, "peer", "The link to another node of the cluster",
                   [this, look_at] { look_at(node_id{said_.number}); });
   add_number(*peer, "NODE", said_.number, 1, 65535, "Node number");
+}
+
+void commands::add_usage(CLI::App& app) {
+  auto usage =
+    add(app, "usage", "Shows a tenant's users, messages and stored bytes, by day", [this] {
+      out_.question = admin::give_command{tenant_owner(said_.name), show_usage{said_.other}};
+    });
+  usage->add_option("TENANT", said_.name, "Name of the tenant")->required();
+  usage
+    ->add_option("--month", said_.other, "Month in UTC, as YYYY-MM; the default is the current one")
+    ->check([](const std::string& x) {
+      return month::read(x) ? std::string{} : std::string{month_form};
+    });
 }
 
 void commands::add_trace(CLI::App& app) {

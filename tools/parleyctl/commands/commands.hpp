@@ -41,6 +41,7 @@ private:
   void add_actors(CLI::App& app);
   void add_inspect(CLI::App& app);
   void add_trace(CLI::App& app);
+  void add_usage(CLI::App& app);
   void add_orders(CLI::App& app);
   void add_keys(CLI::App& app);
   void add_renew(CLI::App& app);

@@ -124,7 +124,7 @@ void add_erase_commands(CLI::App& to, options& out) {
     add_reason(*command, words->reason);
     command->add_flag("--yes", words->yes, "Skips the confirmation prompt");
     command->add_flag("--hide-only", words->hide_only,
-                      "Stops at the stage `hidden`, without rewriting the database files");
+                      "Stops at the stage `hidden`, without rewriting database files");
     return command;
   };
   auto message = add("message", "Messages of one conversation, with their edits", plan_messages);

@@ -110,10 +110,10 @@ private:
   void count_usage(const key& at, const file_ref& file, bool is_added) const {
     auto used = x_.rows.get<record::file_usage>(at).value_or(record::file_usage{});
     if (is_added)
-      x_.rows.put(at, record::file_usage{used.bytes + file.size, used.files + 1});
+      x_.rows.put(at, record::file_usage{used.bytes + file.size, used.files + 1, used.metered});
     else if (used.files != 0)
-      x_.rows.put(at,
-                  record::file_usage{used.bytes - std::min(used.bytes, file.size), used.files - 1});
+      x_.rows.put(at, record::file_usage{used.bytes - std::min(used.bytes, file.size),
+                                         used.files - 1, used.metered});
   }
 
   void drop_avatar(user_id keeper, const file_ref& file) const {

@@ -47,6 +47,9 @@ void mend_tenants(const mending& x) {
       x.rows.put(
         at, record::tenant{name, tenant ? tenant->created : x.now, wire::tenant_state::suspended});
       x.found.add(finding::suspended_tenant, name);
+    } else {
+      tenant->metered = false; // Its users then correct the usage for files that were lost.
+      x.rows.put(at, *tenant);
     }
   }
 }

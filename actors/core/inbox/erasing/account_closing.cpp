@@ -101,6 +101,7 @@ void account_closing::close(const std::function<void(effect)>& write) {
   state_.listed.follow(state_.id, account, state_.format, change);
   change.erase(keys::user_keys(state_.id));
   empty_vault(state_, change);
+  state_.meter_account(change);
   auto tell = put_outbox(state_, {reminder}, change);
   auto rest = devices_.forget(all);
   for (auto& x : rest.rows)
@@ -248,6 +249,7 @@ void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
   account.list_log = {};
   account.list_index = {};
   account.created = account.last_seen = 0;
+  state_.mark_for_purge(change);
   change.put(keys::account(state_.id), record::encode(account));
   io_.commit(std::move(change), [this, x, tell_last] {
     finishing_ = false;

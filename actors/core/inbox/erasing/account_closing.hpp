@@ -30,6 +30,9 @@ public:
   void decide(const waiting_request& x, const wire::close_account& body);
   void execute(uint64_t ticket, const close_for_good& x);
 
+  /// Closes the open account. `write` must commit the rows, and then disconnect the devices.
+  void close(const std::function<void(effect)>& write);
+
   /// The relay asks whether anything is left.
   void on(const closing_due& x);
 
@@ -54,7 +57,6 @@ private:
     std::set<conversation_id> asked{};
   };
 
-  void close(const std::function<void(effect)>& write);
   void leave_all(closing_due x);
   void leave_more();
   void ask(conversation_id room, const wire::client_body& what) const;

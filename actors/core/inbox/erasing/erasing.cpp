@@ -45,6 +45,7 @@ bool is_erasure(const record::outbox& x) {
   };
   auto greets = [](const auto& y) { return !y.what.greeting.empty(); };
   return x.wipe.by == service_name || x.closing || x.erases
+         || x.order.what == record::tenant_order::verb::delete_conversation
          || std::ranges::any_of(x.namings, decides_on_file)
          || std::ranges::any_of(x.contacts, greets);
 }
@@ -120,6 +121,9 @@ erasing::erasing(inbox_state& state, inbox_io& io, user_contacts& contacts, held
 
 void erasing::execute(uint64_t ticket, const erase_user& x) {
   auto order = [this, ticket, what = all_words_of(state_.id, x.since)] {
+    effect mark;
+    state_.mark_for_purge(mark);
+    io_.commit(std::move(mark), [] {});
     wipe_greetings(what);
     order_wipes(state_, io_, what, [this, ticket](size_t count) {
       state_.out->outcomes.push_back({ticket, ec::none, {{"conversations", count}}});
@@ -155,7 +159,10 @@ void erasing::execute(uint64_t ticket, const erase_unlisted& x) {
     post(state_, io_, wipes_in({found.begin(), found.end()}, all_words_of(x.user, x.since)));
   };
   io_.read_pages(keys::outbox(shard_of(state_.id)), order_page, [this, ticket] {
-    io_.commit({}, [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
+    effect mark;
+    state_.mark_for_purge(mark);
+    io_.commit(std::move(mark),
+               [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
   });
 }
 
@@ -206,7 +213,9 @@ void erasing::on(const wipe_order& x) {
   auto picture = state_.account ? avatar_file(state_.account->profile.avatar) : std::nullopt;
   if (picture && picture->hash_bytes() == what.file) {
     state_.account->profile.avatar.clear();
-    io_.commit(state_.account_row(), [] {});
+    auto change = state_.account_row();
+    state_.mark_for_purge(change);
+    io_.commit(std::move(change), [] {});
   }
   order_wipes(state_, io_, what, [this, done = x.confirms](size_t) {
     state_.out->tell_relay(shard_of(done.conversation), done);

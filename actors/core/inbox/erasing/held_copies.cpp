@@ -46,6 +46,7 @@ void held_copies::erase_title(const wipe_order& x) {
   if (state_.is_open() && at != state_.list.end() && at->second.box.left != 0) {
     at->second.box.title = deleted_name;
     state_.put_mailbox(change, id);
+    state_.mark_for_purge(change);
   }
   io_.commit(std::move(change),
              [this, id, done = x.confirms] { state_.out->tell_relay(shard_of(id), done); });
@@ -72,8 +73,11 @@ void held_copies::search_all() {
   search(keys::notices(shard), &erased_words::of_notice,
          [this, shard, served = unconfirmed_.size()] {
            search(keys::person_events(shard), &erased_words::of_event, [this, shard, served] {
-             search(keys::dead_letters(shard), &erased_words::of_event,
-                    [this, served] { end_pass(served); });
+             search(keys::dead_letters(shard), &erased_words::of_event, [this, served] {
+               effect mark;
+               state_.mark_for_purge(mark);
+               io_.commit(std::move(mark), [this, served] { end_pass(served); });
+             });
            });
          });
 }

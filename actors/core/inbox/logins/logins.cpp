@@ -146,7 +146,7 @@ void logins::refuse_ended_token(const waiting_request& x) {
                                   "the short token has ended because another device was logged "
                                   "out; ask your backend for a new one");
   refusal.still_logged_in = true;
-  state_.out->count(refusal.code);
+  state_.out->count(refusal.code, state_.tenant(), state_.now);
   io_.answer_from_memory(x, refusal);
 }
 
@@ -214,6 +214,8 @@ void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
         return io_.refuse(
           x, {ec::locked,
               "the tenant was deleted; only a backend or an operator can create it again"});
+      if (auto wrong = why_no_new_user(state_); wrong != ec::none)
+        return io_.refuse(x, wrong);
       state_.account = record::account{name, record::role::person, {}, {}, state_.now.wall};
       enter_tenant(state_, io_, x.from->tenant);
       io_.tell_webhooks(event_type::user_registered, {{"by", "jwt"}});

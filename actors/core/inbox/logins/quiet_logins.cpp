@@ -29,6 +29,7 @@ void quiet_logins::answer(const waiting_request& x, const credential& proof, std
     return io_.refuse(x, admitted.refusal);
   auto& who = admitted.caller;
   who.quiet = true;
+  state_.has_logged_in = who.kind == caller_kind::user;
   if (ticket_key.empty())
     who.signer = 0;
   io_.commit_for(x, {},

@@ -3,6 +3,7 @@
 #include "actors/core/inbox/nobody/dispatcher_requests.hpp"
 #include "actors/core/inbox/nobody/id_secret.hpp"
 #include "actors/core/inbox/nobody/token_owners.hpp"
+#include "actors/core/inbox/nobody/usage_folder.hpp"
 #include "actors/core/inbox/tenants/tenant_keeper.hpp"
 
 namespace parley::core {
@@ -13,7 +14,7 @@ namespace parley::core {
 struct system_state {
   system_state(inbox_state& state, inbox_io& io, held_copies& copies)
       : settings(state, io), dispatcher(state, io, settings, copies), id_secret(state, io),
-        owners(state, io), tenant(state, io) {
+        owners(state, io), tenant(state, io), usage(state, io) {
     // nop
   }
 
@@ -22,6 +23,7 @@ struct system_state {
   core::id_secret id_secret;
   token_owners owners;
   tenant_keeper tenant;
+  usage_folder usage;
 };
 
 } // namespace parley::core

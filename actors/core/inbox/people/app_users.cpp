@@ -46,6 +46,8 @@ complaint create_for_service(inbox_state& state, inbox_io& io, const origin& fro
     return ec::name_taken;
   if (state.tenant_policy.state() == wire::tenant_state::deleting)
     return state.tenant_policy.why_closed();
+  if (auto wrong = why_no_new_user(state); wrong != ec::none)
+    return wrong;
   state.account = record::account{normalized, record::role::person, {}, {}, state.now.wall};
   enter_tenant(state, io, from.tenant);
   state.account->subject = app_id;

@@ -115,6 +115,8 @@ void privacy::on(const invitation_news& x) {
     std::ranges::sort(all, std::greater{}, &record::invitation::until);
     for (; comes && all.size() >= limits::invitations_per_user; all.pop_back())
       change.erase(keys::invitation(state_.id, all.back().room));
+    if (known && x.what.until == 0)
+      state_.mark_for_purge(change);
     if (comes)
       change.put(at, record::encode(x.what));
     else if (x.what.until == 0)

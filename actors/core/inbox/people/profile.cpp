@@ -77,7 +77,7 @@ bool profile::is_shown(const waiting_request& x) {
   }
   if (!state_.is_open())
     io_.commit_for(x, {}, [this, x] {
-      state_.out->count(ec::unknown_user);
+      state_.out->count(ec::unknown_user, x.from->tenant, state_.now);
       io_.answer(x, wire::make_error(ec::unknown_user));
       ++state_.out->parcel_for(x.from->session).misses;
     });

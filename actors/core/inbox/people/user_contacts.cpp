@@ -50,6 +50,7 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     news.seen = news.blocked ? people_.last_seen_by(news.user) : 0;
     auto known = book_->find(news.user);
     auto before = known != nullptr ? known->state : wire::contact_state::none;
+    auto erases = is_farewell(news) || (known != nullptr && !known->greeting.empty());
     if (book_->learn(news) == nullptr)
       return io_.commit({}, confirm);
     people_.on(news);
@@ -64,6 +65,8 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     who.push_back(news.user);
     effect change;
     book_->forget(state_.id, state_.now.trusted(), change);
+    if (erases)
+      state_.mark_for_purge(change);
     write(std::move(change), std::move(who), confirm);
   });
 }

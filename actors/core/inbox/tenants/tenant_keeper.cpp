@@ -33,8 +33,10 @@ void tenant_keeper::when_known(std::function<void()> then) {
 }
 
 record::tenant& tenant_keeper::made(std::string_view name) {
-  if (!own_->row)
+  if (!own_->row) {
     own_->row = {std::string{name}, state_.now.wall};
+    own_->row->metered = state_.format >= record::format_with_lifecycle;
+  }
   return *own_->row;
 }
 
@@ -58,7 +60,7 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_tenant& bod
                                              + std::to_string(limits::tenant_deletion_days)});
     std::chrono::microseconds delay = std::chrono::days{body.delete_after_days};
     auto is_scheduled = delay.count() != 0;
-    if (is_scheduled && state_.format < record::format_with_scheduled_deletion)
+    if (is_scheduled && state_.format < record::format_with_lifecycle)
       return io_.refuse(x, {ec::unsupported, "'delete_after_days' needs 0.5.0 on all nodes"});
     made(body.tenant);
     change_state(x,
@@ -100,19 +102,28 @@ void tenant_keeper::change_state(const waiting_request& x, wire::tenant_state to
   if (row.state != to)
     enter(to);
   row.delete_at = delete_at;
+  commit_row(has_new_job && to != wire::tenant_state::active, &x,
+             [this, x, then = row] { io_.answer(x, shown_tenant(then)); });
+}
+
+/// A job needs an outbox row that reminds of it. `x` hears of a failure.
+void tenant_keeper::commit_row(bool has_new_job, const waiting_request* x,
+                               std::function<void()> then) {
   std::vector<record::outbox> reminder;
-  if (has_new_job && to != wire::tenant_state::active) {
-    reminder.emplace_back().order = {record::tenant_order::verb::go_on, row.name};
+  if (has_new_job) {
+    reminder.emplace_back().order = {record::tenant_order::verb::go_on, own_->row->name};
     reminder.back().ordered = {state_.id};
   }
   effect change;
-  change.put(keys::tenant(state_.id), record::encode(row));
-  auto tell = put_outbox(state_, std::move(reminder), change);
-  io_.commit_for(x, std::move(change), [this, x, tell, then = row] {
+  change.put(keys::tenant(state_.id), record::encode(*own_->row));
+  auto finish = [this, tell = put_outbox(state_, std::move(reminder), change),
+                 then = std::move(then)] {
     tell();
     expire_copies();
-    io_.answer(x, shown_tenant(then));
-  });
+    then();
+  };
+  x != nullptr ? io_.commit_for(*x, std::move(change), finish)
+               : io_.commit(std::move(change), finish);
 }
 
 void tenant_keeper::take(const tenant_news& x) {
@@ -129,6 +140,64 @@ void tenant_keeper::take(const tenant_news& x) {
     io_.commit(std::move(change), [this, done = x.confirms] {
       state_.out->tell_relay(shard_of(done.conversation), done);
     });
+  });
+}
+
+// -- usage and quotas -------------------------------------------------------------------------
+
+/// Returns true if a job begins.
+bool tenant_keeper::begin_metering() {
+  auto& row = *own_->row;
+  if (row.metered || row.stage != record::tenant_stage::none)
+    return false;
+  row.stage = record::tenant_stage::shut_out;
+  row.after = {};
+  return true;
+}
+
+void tenant_keeper::decide(const waiting_request& x, const wire::put_quotas& body) {
+  when_known([this, x, body] {
+    if (is_deleting())
+      return io_.refuse(x, is_being_deleted);
+    if (body.quotas.messages_per_minute > limits::quota_messages_per_minute)
+      return io_.refuse(x, {ec::malformed, "'max_messages_per_minute' must be at most "
+                                             + std::to_string(limits::quota_messages_per_minute)});
+    made(body.tenant).quotas = body.quotas;
+    commit_row(begin_metering(), &x,
+               [this, x, then = *own_->row] { io_.answer(x, shown_tenant(then)); });
+  });
+}
+
+void tenant_keeper::decide(const waiting_request& x, const wire::get_usage& body) {
+  report_usage(body.month, [this, x](const complaint& wrong, const usage_report* report) {
+    report != nullptr ? io_.answer(x, report->shown()) : io_.refuse(x, wrong);
+  });
+}
+
+void tenant_keeper::execute(uint64_t ticket, const show_usage& x) {
+  report_usage(x.month, [this, ticket](const complaint& wrong, const usage_report* report) {
+    state_.out->outcomes.push_back(
+      {ticket, wrong.code, report != nullptr ? report->describe() : facts{}});
+  });
+}
+
+void tenant_keeper::report_usage(std::string_view text,
+                                 std::function<void(const complaint&, const usage_report*)> then) {
+  auto which = text.empty() ? month::of(state_.now.trusted()) : month::read(text);
+  if (!which)
+    return then({ec::malformed, std::string{month_form}}, nullptr);
+  when_known([this, which, then = std::move(then)] {
+    if (!own_->row)
+      return then(no_such_tenant, nullptr);
+    if (begin_metering())
+      commit_row(true, nullptr, [] {});
+    read_usage(io_, tenant_tag(own_->row->name), which->first,
+               [this, which, then, tenant = *own_->row](const auto& sums) {
+                 if (!sums)
+                   return then(usage_unknown, nullptr);
+                 usage_report report{tenant, *which, day_of(state_.now.trusted()), *sums};
+                 then(ec::none, &report);
+               });
   });
 }
 

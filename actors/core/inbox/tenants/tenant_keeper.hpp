@@ -2,6 +2,7 @@
 
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
+#include "actors/core/inbox/tenants/tenant_usage.hpp"
 
 #include <chrono>
 #include <functional>
@@ -15,7 +16,11 @@ namespace parley::core {
 /// (schema/tenants.hpp), and runs the tenant's job (tenant_keeper_job.cpp):
 ///
 ///   suspend:  wait --> shut users out
-///   delete:   wait --> shut users out --> rooms --> chats --> guests --> users --> its own rows
+///   delete:   wait --> shut users out --> rooms --> chats --> guests --> users --> usage
+///             --> its own rows
+///
+/// Users also add themselves to the usage at the first stage. An active tenant of an earlier format
+/// runs it for that.
 ///
 /// Each stage walks the tenant's index, and orders a page at a time through the outbox. The row
 /// says how far it has come. Another outbox row wakes the inbox until the job is done, also after a
@@ -32,6 +37,9 @@ public:
   void decide(const waiting_request& x, const wire::delete_tenant& body);
   void decide(const waiting_request& x, const wire::put_words& body);
   void decide(const waiting_request& x, const wire::ask_words& body);
+  void decide(const waiting_request& x, const wire::put_quotas& body);
+  void decide(const waiting_request& x, const wire::get_usage& body);
+  void execute(uint64_t ticket, const show_usage& x);
 
   /// Takes `announce` and `go_on`.
   void take(const tenant_news& x);
@@ -59,6 +67,10 @@ private:
   void change_state(const waiting_request& x, wire::tenant_state to, time_us delete_at = 0);
   void put_words(const waiting_request& x, const wire::put_words& body);
   void expire_copies() const;
+  void commit_row(bool has_new_job, const waiting_request* x, std::function<void()> then);
+  bool begin_metering();
+  void report_usage(std::string_view text,
+                    std::function<void(const complaint&, const usage_report*)> then);
 
   // The job.
   void go_on();
@@ -67,6 +79,8 @@ private:
   void order(const std::vector<row>& entries);
   void end_stage();
   void finish_if_empty();
+  void order_end_of_usage();
+  void finish();
   void write(effect change, std::function<void()> then = [] {});
   void step_with(std::vector<query> queries, std::function<void(const rows&)> then);
   void wait(std::chrono::microseconds time);

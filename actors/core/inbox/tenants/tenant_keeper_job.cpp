@@ -109,6 +109,8 @@ void tenant_keeper::step_with(std::vector<query> queries, std::function<void(con
 }
 
 void tenant_keeper::read_entries() {
+  if (own_->row->stage == record::tenant_stage::usage)
+    return finish();
   auto kind = job_stages[static_cast<size_t>(own_->row->stage)].walks;
   step_with(spread_page::queries(keys::entries_prefix(state_.id, kind),
                                  keys::tenant_entry(state_.id, kind, own_->row->after),
@@ -139,6 +141,7 @@ void tenant_keeper::end_stage() {
   auto& tenant = *own_->row;
   if (tenant.stage == record::tenant_stage::users)
     return finish_if_empty();
+  tenant.metered = state_.format >= record::format_with_lifecycle;
   tenant.stage = is_deleting()
                    ? static_cast<record::tenant_stage>(static_cast<uint16_t>(tenant.stage) + 1)
                    : record::tenant_stage::none;
@@ -159,15 +162,31 @@ void tenant_keeper::finish_if_empty() {
       own_->row->after = {};
       return write({});
     }
-    effect change;
-    for (uint8_t action = 0; action < wire::word_actions; ++action)
-      change.erase(keys::words(state_.id, action));
-    change.erase(keys::words_version(state_.id));
-    change.put(keys::tenant_tombstone(state_.id), record::encode(record::counter{1}));
-    io_.tell_webhooks(event_type::tenant_deleted, {}, {}, own_->row->name);
-    own_->row.reset();
-    write(std::move(change), [this] { expire_copies(); });
+    state_.format >= record::format_with_lifecycle ? order_end_of_usage() : finish();
   });
+}
+
+void tenant_keeper::order_end_of_usage() {
+  own_->row->stage = record::tenant_stage::usage;
+  record::outbox all;
+  all.order = {record::tenant_order::verb::end_usage, own_->row->name};
+  for (uint8_t i = 0; i < shard_count; ++i)
+    all.ordered.push_back(nobody_in({i}));
+  effect change;
+  auto tell = put_outbox(state_, {std::move(all)}, change);
+  write(std::move(change), std::move(tell));
+}
+
+void tenant_keeper::finish() {
+  effect change;
+  for (uint8_t action = 0; action < wire::word_actions; ++action)
+    change.erase(keys::words(state_.id, action));
+  change.erase(keys::words_version(state_.id));
+  change.put(keys::tenant_tombstone(state_.id), record::encode(record::counter{1}));
+  state_.mark_for_purge(change);
+  io_.tell_webhooks(event_type::tenant_deleted, {}, {}, own_->row->name);
+  own_->row.reset();
+  write(std::move(change), [this] { expire_copies(); });
 }
 
 /// Writes the tenant's row with `change`, and goes on.

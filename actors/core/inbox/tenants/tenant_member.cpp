@@ -2,11 +2,18 @@
 
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
+#include "actors/core/inbox/tenants/tenant_usage.hpp"
 #include "schema/tenants.hpp"
 
 namespace parley::core {
 
 namespace {
+
+bool may_make_user(const request& x) {
+  auto login = wire::login_in(x.body);
+  return wire::is_any<wire::put_user, wire::issue_token, wire::import_account>(x.body)
+         || (login != nullptr && !login->jwt.empty());
+}
 
 bool may_notify(const inbox_event& x) {
   auto given = std::get_if<command>(&x);
@@ -28,6 +35,16 @@ void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant) {
   io.commit(std::move(change), std::move(tell));
 }
 
+complaint why_no_new_user(const inbox_state& state) {
+  auto most = state.tenant_policy.quotas().users;
+  if (most == 0)
+    return ec::none;
+  if (!state.tenant_users)
+    return usage_unknown;
+  return *state.tenant_users < most ? complaint{ec::none}
+                                    : complaint{ec::quota_exceeded, over_quota("max_users", most)};
+}
+
 /// Without an account, the policy is that of the tenant in which a request might make one.
 bool tenant_member::ready(const inbox_event& x, const std::function<void()>& then) {
   auto asked = std::get_if<requests>(&x);
@@ -38,7 +55,7 @@ bool tenant_member::ready(const inbox_event& x, const std::function<void()>& the
     !state_.account && asked != nullptr && state_.id != nobody_in(shard_of(state_.id));
   std::string_view tenant = may_make ? asked->from->tenant : state_.tenant();
   if (state_.tenant_policy.is_fresh(tenant, state_.policies, state_.now.steady))
-    return true;
+    return !may_make || knows_users(*asked, then);
   auto read = [this, then](auto queries, auto take) {
     io_.load_elsewhere(std::move(queries), [take, then](const rows& found) {
       take(found.code == ec::none ? &found.results : nullptr);
@@ -46,7 +63,32 @@ bool tenant_member::ready(const inbox_event& x, const std::function<void()>& the
     });
   };
   return state_.tenant_policy.renew(tenant, tenant_owner(tenant), state_.policies,
-                                    state_.now.steady, read);
+                                    state_.now.steady, read)
+         && (!may_make || knows_users(*asked, then));
+}
+
+bool tenant_member::knows_users(const requests& x, const std::function<void()>& then) {
+  if (state_.tenant_policy.quotas().users == 0 || has_counted_
+      || std::ranges::none_of(x.items, may_make_user))
+    return true;
+  read_account_usage(io_, tenant_tag(x.from->tenant), [this, then](const auto& sums) {
+    state_.tenant_users = sums ? std::optional{users_in(sums->total)} : std::nullopt;
+    has_counted_ = true;
+    then();
+    has_counted_ = false;
+  });
+  return false;
+}
+
+void tenant_member::meter_first_activity() {
+  auto is_active = std::exchange(state_.has_logged_in, false) || !state_.devices.empty();
+  if (!is_active || !state_.is_open() || state_.account->role != record::role::person
+      || state_.format < record::format_with_lifecycle || state_.writes_fail)
+    return;
+  state_.account->active_until = beginning_of(month::of(state_.now.trusted()).end);
+  auto change = state_.account_row();
+  state_.put_usage(change, tenant_tag(state_.tenant()), {.active_users = 1});
+  io_.commit(std::move(change), [] {});
 }
 
 bool tenant_member::is_foreign(const origin& from) const noexcept {

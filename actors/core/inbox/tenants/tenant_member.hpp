@@ -12,6 +12,9 @@ namespace parley::core {
 /// first thing that is made in it.
 void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant);
 
+/// Returns why no further user can be made in the tenant of the request.
+complaint why_no_new_user(const inbox_state& state);
+
 /// Keeps an account apart from other tenants.
 ///
 /// A request of another tenant is passed on to the inbox of an id that nobody has. So it gets the
@@ -22,9 +25,15 @@ public:
     // nop
   }
 
-  /// Returns true if the tenant's policy is known as far as the event needs it. If not, it is
-  /// being read, and `then` follows.
+  /// Returns true if the tenant's policy and usage are known as far as the event needs them. If
+  /// not, they are being read, and `then` follows.
   bool ready(const inbox_event& x, const std::function<void()>& then);
+
+  /// Counts the user as active in this month, if a device is online or has just logged in.
+  void meter_activity() {
+    if (!state_.tenant().empty() && state_.now.trusted() >= state_.account->active_until)
+      meter_first_activity();
+  }
 
   /// Returns true if the account does not exist for the user who asks.
   bool is_foreign(const origin& from) const noexcept;
@@ -38,10 +47,13 @@ public:
   bool turns_away(const check_user& x);
 
 private:
+  bool knows_users(const requests& x, const std::function<void()>& then);
+  void meter_first_activity();
   void pass_on(const waiting_request& x);
 
   inbox_state& state_;
   inbox_io& io_;
+  bool has_counted_ = false; ///< `tenant_users` was read in this step.
 };
 
 } // namespace parley::core

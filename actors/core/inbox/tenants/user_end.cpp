@@ -58,6 +58,7 @@ void user_end::erase_account(const outbox_confirmed& confirms) {
     change.erase(keys::timer(state_.id, pushes_.timer()));
   change.erase(keys::tenant_entry(tenant_owner(account.tenant), keys::entry_kind::user, state_.id));
   change.erase(keys::account(state_.id));
+  state_.mark_for_purge(change);
   io_.commit(std::move(change), [this, confirms] {
     state_.out->tell_relay(shard_of(confirms.conversation), confirms);
     done_ = true;

@@ -27,6 +27,16 @@ void replace_vote(const room_state& room, subjects& known, const subjects::react
   known.write(who);
 }
 
+void tell_of_vote(const room_state& room, room_log& log, const origin& from, seq_t poll,
+                  const std::vector<uint64_t>& chosen) {
+  if (room.rules.format < record::format_with_lifecycle)
+    return;
+  fact options{"options", fact::list{chosen.size()}};
+  for (auto option : chosen)
+    options.facts.emplace_back("option", option);
+  log.tell_webhooks(event_type::poll_voted, from.name, {{"seq", poll}, std::move(options)});
+}
+
 wire::event tally_event(seq_t poll, wire::tally shown) {
   return {
     .members{}, .target = poll, .tally = std::make_shared<const wire::tally>(std::move(shown))};
@@ -96,6 +106,7 @@ complaint polls::vote(const origin& from, const wire::vote& body) {
     return ec::none;
   if (of.now.tally.ended || (of.poll.ends != 0 && of.poll.ends <= room_.now.trusted()))
     return {ec::too_late, "the poll has ended"};
+  tell_of_vote(room_, log_, from, body.seq, chosen);
   replace_vote(room_, known_, {body.seq, from.user}, std::move(chosen));
   store_tally(room_, log_, known_, from, body.seq);
   return ec::none;

@@ -79,10 +79,12 @@ void walk_rows(room_log& log, lookups& reads, const key_range& range,
 
 bool is_event_about(user_id user, const row& x) {
   auto event = decode_stored_event(x.value.bytes());
-  auto is_of_timer =
-    event && (event->type == event_type::timer_unread || event->type == event_type::timer_refused)
+  auto names_user =
+    event
+    && (event->type == event_type::timer_unread || event->type == event_type::timer_refused
+        || event->type == event_type::poll_voted)
     && !event->what.empty();
-  auto name = is_of_timer ? std::get_if<std::string>(&event->what.front().value) : nullptr;
+  auto name = names_user ? std::get_if<std::string>(&event->what.front().value) : nullptr;
   return name != nullptr && user_of(*name) == user;
 }
 

@@ -58,6 +58,7 @@ void case_book::change(seq_t seq, record::report_case& x) {
 void case_book::erase(seq_t seq, const record::report_case& x, bool with_tenant) {
   log_.rows().erase(keys::report_case(room_.id, seq));
   log_.rows().erase(keys::evidence(room_.id, seq));
+  log_.mark_for_purge();
   if (!x.tenant.empty())
     log_.rows().erase(keys::case_entry(tenant_owner(x.tenant), room_.id, seq));
   name_files(seq, x, {.forget = with_tenant});

@@ -1,6 +1,7 @@
 #include "actors/core/room/moderation/conversation_end.hpp"
 
 #include "actors/core/room/members/membership.hpp"
+#include "actors/core/room/moderation/conversation_deletion.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/codec.hpp"
@@ -21,21 +22,46 @@ constexpr size_t other_results = 2;
 
 } // namespace
 
+void conversation_end::decide(const waiting_request& x, const wire::delete_conversation&) {
+  if (room_.is_vacant())
+    return log_.refuse(x, ec::unknown_conversation);
+  conversation_deletion::begin(room_, log_, x);
+  resume_deletion();
+}
+
+void conversation_end::resume_deletion() {
+  work_ = std::make_unique<work>(
+    work{.confirms{room_.id, room_.conversation->deletion, as_confirmer(room_.id)},
+         .ranges = conversation_deletion::rows_of(room_),
+         .by_backend = true});
+}
+
+/// The order of a backend's deletion that is over must not keep the outbox from becoming empty.
 void conversation_end::begin(const tenant_news& order) {
+  if (order.what.what == record::tenant_order::verb::delete_conversation) {
+    if (order.confirms.version != room_.conversation.value_or(record::conversation{}).deletion
+        && work_->next != stage::done)
+      room_.out->tell_relay(shard_of(room_.id), order.confirms);
+    return;
+  }
   if (!work_)
     work_ = std::make_unique<work>(work{.confirms{}, .ranges = keys::lesser_rows_of(room_.id)});
-  work_->confirms = order.confirms;
+  if (!work_->by_backend)
+    work_->confirms = order.confirms;
 }
 
 void conversation_end::go_on() {
+  if (work_->by_backend && work_->next != stage::done)
+    kept_.go_on();
   auto waits = work_->look_at != never && room_.now.steady < work_->look_at;
   if (waits || work_->next == stage::done || !log_.is_settled() || reads_.size() != 0)
     return;
   work_->look_at = never;
   auto page = [](key_range x) { return query{x, limits::page_rows, limits::page_bytes}; };
-  std::vector<query> queries{{keys::outbox(room_.id), 1}};
+  auto last = work_->by_backend ? room_.head - 1 : UINT64_MAX;
+  std::vector<query> queries{{keys::outbox(room_.id), 2}};
   if (work_->next == stage::files || work_->next == stage::rows)
-    queries.push_back(page(keys::messages(room_.id, work_->from, UINT64_MAX)));
+    queries.push_back(page(keys::messages(room_.id, work_->from, last)));
   if (work_->next == stage::files)
     queries.push_back(page(keys::cases(room_.id)));
   if (work_->next == stage::rows)
@@ -44,10 +70,13 @@ void conversation_end::go_on() {
 }
 
 void conversation_end::step(const rows& found) {
-  if (!found.results[outbox_result].empty())
+  auto is_own_order = [this](const row& x) {
+    return work_->by_backend && x.key == keys::outbox(room_.id, work_->confirms.version);
+  };
+  if (!std::ranges::all_of(found.results[outbox_result], is_own_order))
     work_->look_at = room_.now.steady + limits::tenant_job_looks_every;
   else if (work_->next == stage::leave || work_->next == stage::forget)
-    tell_outsiders();
+    tell_lists();
   else if (work_->next == stage::files)
     let_files_go(found.results[messages_result], found.results[other_results]);
   else if (work_->next == stage::rows)
@@ -57,11 +86,20 @@ void conversation_end::step(const rows& found) {
   log_.flush();
 }
 
+void conversation_end::tell_lists() {
+  auto leaves = work_->next == stage::leave;
+  work_->next = leaves ? stage::forget : work_->by_backend ? stage::rows : stage::files;
+  if (!work_->by_backend)
+    tell_outsiders(leaves);
+  else if (leaves)
+    conversation_deletion::end_memberships(room_, log_);
+  else
+    conversation_deletion::order_forgetting(room_, log_);
+}
+
 /// The lists of the tenant's own users are deleted with those. In a direct chat a service of no
 /// tenant may be a member, and is not marked.
-void conversation_end::tell_outsiders() {
-  auto leaves = work_->next == stage::leave;
-  work_->next = leaves ? stage::forget : stage::files;
+void conversation_end::tell_outsiders(bool leaves) {
   room_.members.erase_notes(log_.rows());
   for (auto& [user, member] : room_.members.members()) {
     if (!member.outsider && (!room_.is_direct() || is_derived_name(member.name)))
@@ -108,7 +146,8 @@ void conversation_end::let_files_go(const std::vector<row>& messages,
 void conversation_end::erase_rows(const rows& found) {
   for (auto& page : std::span{found.results}.subspan(messages_result)) {
     for (auto& row : page)
-      log_.rows().erase(row.key);
+      work_->by_backend ? conversation_deletion::erase(room_, log_, row)
+                        : log_.rows().erase(row.key);
     if (!page.empty())
       log_.rows().frees = true;
     log_.flush_if_complete();
@@ -127,12 +166,17 @@ void conversation_end::erase_rows(const rows& found) {
 
 void conversation_end::erase_own_row() {
   auto& rows = log_.rows();
-  room_.listed.follow(room_.id, record::conversation{}, room_.rules.format, rows);
-  room_.ordered.follow(room_.id, {}, rows);
-  if (room_.timer() != 0)
-    rows.erase(keys::timer(room_.id, room_.timer()));
-  rows.erase(log_.tenant_entry());
-  rows.erase(keys::conversation(room_.id));
+  if (work_->by_backend) {
+    conversation_deletion::finish(room_, log_);
+  } else {
+    room_.listed.follow(room_.id, record::conversation{}, room_.rules.format, rows);
+    room_.ordered.follow(room_.id, {}, rows);
+    if (room_.timer() != 0)
+      rows.erase(keys::timer(room_.id, room_.timer()));
+    rows.erase(log_.tenant_entry());
+    rows.erase(keys::conversation(room_.id));
+  }
+  log_.mark_for_purge();
   rows.frees = true;
   log_.building().confirmed.push_back(work_->confirms);
   work_->next = stage::done;

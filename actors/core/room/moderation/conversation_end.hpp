@@ -3,6 +3,7 @@
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/moderation/case_book.hpp"
 #include "actors/core/room/room_state.hpp"
+#include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
 #include <chrono>
@@ -15,17 +16,32 @@ namespace parley::core {
 ///
 ///   outsiders leave --> outsiders forget it --> files are let go --> rows --> its own row
 ///
+/// A backend's deletion takes the same steps, but retention lets the files go, and some rows stay
+/// (conversation_deletion.hpp).
+///
 /// Each step begins when the conversation's outbox is empty. The order comes again until the last
 /// one is durable, and a later life of the room begins anew with what is left. Meanwhile the room
 /// does nothing else.
 class conversation_end {
 public:
-  conversation_end(room_state& room, room_log& log, lookups& reads, case_book& cases)
-      : room_(room), log_(log), reads_(reads), cases_(cases) {
+  conversation_end(room_state& room, room_log& log, lookups& reads, case_book& cases,
+                   retention_line& kept)
+      : room_(room), log_(log), reads_(reads), cases_(cases), kept_(kept) {
     // nop
   }
 
+  void decide(const waiting_request& x, const wire::delete_conversation& body);
+
+  /// Begins the deletion that the conversation's row names.
+  void resume_deletion();
+
+  /// Begins the deletion with the tenant. Later it takes any order.
   void begin(const tenant_news& order);
+
+  /// Returns the refusal of requests that come meanwhile. A direct chat will take them again.
+  ec refusal() const noexcept {
+    return work_->by_backend && room_.is_direct() ? ec::retry : ec::unknown_conversation;
+  }
 
   bool has_begun() const noexcept {
     return work_ != nullptr;
@@ -52,10 +68,12 @@ private:
     seq_t from = 0;                  ///< The first message that this stage has not read.
     std::vector<key_range> ranges{}; ///< What is left of the other rows.
     std::chrono::microseconds look_at = never;
+    bool by_backend = false;
   };
 
   void step(const rows& found);
-  void tell_outsiders();
+  void tell_lists();
+  void tell_outsiders(bool leaves);
   void let_files_go(const std::vector<row>& messages, const std::vector<row>& cases);
   void erase_rows(const rows& found);
   void erase_own_row();
@@ -64,6 +82,7 @@ private:
   room_log& log_;
   lookups& reads_;
   case_book& cases_;
+  retention_line& kept_;
   std::unique_ptr<work> work_;
 };
 

@@ -166,9 +166,12 @@ void put_without_name(room_log& log, const row& x, user_id user) {
   auto messages = messages_of(x.value);
   auto changed = false;
   for (size_t i = 0; i < messages.size(); ++i)
-    if (take_name_out(messages[i], user)) {
+    if (auto size = messages[i].size_bytes(); take_name_out(messages[i], user)) {
       changed = true;
-      log.note_revision(keys::seq_at_end(x.key.bytes()) + i);
+      auto seq = keys::seq_at_end(x.key.bytes()) + i;
+      log.note_revision(seq);
+      if (keys::is_of_messages(x.key))
+        log.note_size(seq, size, messages[i].size_bytes());
     }
   if (!changed)
     return;

@@ -36,6 +36,15 @@ bool room_pace::takes_turn(const waiting_request& x) {
   return true;
 }
 
+bool room_pace::is_within_quota(const waiting_request& x) {
+  auto wait = room_.tenant_policy.take_message(room_.now.steady).count();
+  if (wait != 0)
+    log_.postpone(
+      x, wait,
+      over_quota("max_messages_per_minute", room_.tenant_policy.quotas().messages_per_minute));
+  return wait == 0;
+}
+
 bool room_pace::lets_mention_all(const waiting_request& x) {
   auto now = room_.now.steady;
   if (now < next_mention_all_) {

@@ -7,7 +7,8 @@
 namespace parley::core {
 
 /// Slow mode, and the wait of newcomers. Admins and services are free of both. The times of the
-/// last messages live in memory: a new life of the room may allow one more.
+/// last messages live in memory: a new life of the room may allow one more. A tenant's quota of
+/// messages holds for everybody.
 class room_pace {
 public:
   room_pace(room_state& room, room_log& log) : room_(room), log_(log) {
@@ -17,7 +18,8 @@ public:
   /// Whether a message may be sent now; then it counts. Postpones it if not.
   bool lets_send(const waiting_request& x) {
     auto& rules = *room_.conversation;
-    return (rules.slow == 0 && rules.newcomers == 0) || (lets_write(x) && takes_turn(x));
+    return ((rules.slow == 0 && rules.newcomers == 0) || (lets_write(x) && takes_turn(x)))
+           && (!room_.tenant_policy.limits_messages() || is_within_quota(x));
   }
 
   /// The same for edits and reactions, which only newcomers have to wait for.
@@ -37,6 +39,7 @@ public:
 
 private:
   bool takes_turn(const waiting_request& x);
+  bool is_within_quota(const waiting_request& x);
   const record::member* bound_member(user_id user) const;
 
   room_state& room_;

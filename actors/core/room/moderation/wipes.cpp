@@ -175,6 +175,7 @@ bool wipes::finish(walk& x) {
     forget_words(room_, log_, *x.order.what);
   if (x.order.what->forget)
     forget_name_in_notices(room_, log_, *x.order.what);
+  log_.mark_for_purge();
   log_.building().confirmed.push_back(x.order.confirms);
   walks_.erase(walks_.begin());
   return true;

@@ -75,7 +75,7 @@ void search_requests::decide(const waiting_request& x, const wire::search& body)
     return log_.refuse(x, ec::unsupported, "'prefix' needs --search-prefixes");
   search_query wanted{body.text, body.prefix};
   if (wanted.terms().empty()) {
-    room_.out->count(ec::bad_text);
+    room_.out->count(ec::bad_text, x.from->tenant, room_.now);
     return log_.answer(x, wire::make_error(ec::bad_text, "'text' has no word to search for"));
   }
   begin(x, body, std::move(wanted));

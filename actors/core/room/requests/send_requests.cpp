@@ -20,6 +20,20 @@
 
 namespace parley::core {
 
+namespace {
+
+/// An import is not held to this, because earlier releases took such polls.
+bool has_distinct_options(const wire::poll& x) {
+  auto is_blank = [](std::string_view y) {
+    return y.find_first_not_of(" \t\r\n") == std::string_view::npos;
+  };
+  return std::ranges::none_of(x.options, [&](std::string_view y) {
+    return is_blank(y) || std::ranges::count(x.options, y) != 1;
+  });
+}
+
+} // namespace
+
 send_requests::send_requests(room_state& room, room_log& log, inbox_checks& checks,
                              exactly_once& results, absentees& away, push_notes& notes,
                              const audience& online, room_pace& pace, threads& replies,
@@ -127,6 +141,8 @@ complaint send_requests::check_extra(const origin& from, const wire::content& x)
     return ec::unknown_message;
   if (extra.poll && room_.is_live())
     return forbidden("a live room stores nothing, so it has no polls", "use an ordinary room");
+  if (extra.poll && !has_distinct_options(*extra.poll))
+    return {ec::malformed, "the options of a poll must differ, and none may be blank"};
   if (extra.mention_all && !room_.may_mention_all(from))
     return refusals::lacks(permission::mention_all);
   if (extra.thread != 0)
@@ -210,10 +226,10 @@ bool send_requests::is_welcome(const origin& from, user_id to) const {
 void send_requests::look_after_views(const waiting_request& x, const wire::content& what) {
   person own{x.from->user, x.from->name};
   auto to = room_.other_than(own.first);
-  if (to == own.first)
-    return;
   person other{to, room_.members.find(to)->name};
   let_through(room_, log_, own.first, other);
+  if (to == own.first)
+    return;
   forget_knock(room_, log_, to);
   if (room_.members.find(to)->waits_from == 0)
     return follow_block(room_, log_, to, own); // A block of format 9 has not shut the view yet.

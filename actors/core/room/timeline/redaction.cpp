@@ -207,7 +207,9 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
     note_mentions(message, mentioned);
     texts.push_back(searched_text(message));
     message.body = left;
-    messages[index] = wire::encode_answer(0, message);
+    auto erased = wire::encode_answer(0, message);
+    log_.note_size(seq, messages[index].size_bytes(), erased.size_bytes());
+    messages[index] = std::move(erased);
     row = join_messages(messages);
     changed.insert(at);
   }

@@ -149,7 +149,9 @@ void retention_line::reclaim_page(const rows& found) {
     }
   }
   reclaimed_ = upto;
-  log_.append_apart([this, &files, upto] {
+  log_.append_apart([this, &files, &found, upto] {
+    for (auto& row : found.results[0])
+      log_.note_size(keys::seq_at_end(row.key.bytes()), row.value.size_bytes(), 0);
     for (auto& [keeper, named] : files) {
       auto last = named.empty() ? 0 : named.back().seq;
       put_namings(room_, log_, keeper, last | keys::outbox_of_age, std::move(named));

@@ -2,6 +2,7 @@
 
 #include "actors/core/timeline/recent_revisions.hpp"
 #include "actors/core/timeline/retention.hpp"
+#include "actors/core/timeline/usage_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -45,7 +46,8 @@ pending_append& room_log::building() {
 stored_message& room_log::store(const origin& from, uint64_t counter,
                                 decltype(wire::message::body) body, time_us at, shown_in where) {
   auto& pending = building();
-  room_.ordinal += std::holds_alternative<wire::content>(body) && where <= shown_in::late;
+  auto is_message = std::holds_alternative<wire::content>(body);
+  room_.ordinal += is_message && where <= shown_in::late;
   room_.aside = where == shown_in::nowhere ? room_.aside + 1 : 0;
   room_.last_time = std::max(room_.last_time, at != 0 ? at : room_.now.wall);
   if (room_.conversation->first_time == nothing_left) {
@@ -61,10 +63,44 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
                      from.sender(), counter, std::move(body), room_.aside,
                      where == shown_in::thread, where == shown_in::late});
   pending.bytes_to_come += bytes.size_bytes();
+  if (!room_.tenant.empty())
+    meter(seq, bytes.size_bytes(), is_message && at == 0);
   expect_burst(pending.messages);
   return pending.messages.emplace_back(
     stored_message{seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter,
                    std::move(bytes), where == shown_in::timeline});
+}
+
+/// The conversation that holds broadcasts has only their templates.
+void room_log::meter(seq_t seq, size_t bytes, bool is_message) {
+  if (room_.rules.format < record::format_with_lifecycle)
+    return;
+  if (room_.conversation->metered_from == 0) {
+    room_.conversation->metered_from = seq;
+    put_conversation();
+  }
+  building_->metered_messages += is_message && !room_.is_vacant();
+  building_->metered_bytes += static_cast<int64_t>(bytes);
+}
+
+/// Retention subtracts a record that is out of view, with the size that it then has.
+void room_log::note_size(seq_t seq, size_t before, size_t after) {
+  if (auto from = room_.conversation->metered_from;
+      from != 0 && seq >= from && (after == 0 || seq >= room_.first()))
+    building().metered_bytes += static_cast<int64_t>(after) - static_cast<int64_t>(before);
+}
+
+void room_log::put_usage(pending_append& x) {
+  if (auto period = usage_rows::period_of(room_.now.trusted());
+      !usage_ || usage_->period != period) {
+    auto at = usage_rows::open({tenant_tag(room_.tenant), keys::usage_part::messages, period,
+                                same_bits<user_id>(room_.id), next_version(0)},
+                               x.what);
+    usage_ = std::make_unique<usage_row>(usage_row{period, at});
+  }
+  usage_->sum.messages += x.metered_messages;
+  usage_->sum.message_bytes += x.metered_bytes;
+  x.what.put(usage_->at, record::encode(usage_->sum));
 }
 
 void room_log::store_aside(const origin& from, wire::event what) {
@@ -257,7 +293,7 @@ void room_log::answer(const waiting_request& x, wire::server_body body) {
 }
 
 void room_log::refuse(const waiting_request& x, ec code, std::string_view text) {
-  room_.out->count(code);
+  room_.out->count(code, x.from->tenant, room_.now);
   auto words = code == ec::refused ? x.from->refusal : std::string{};
   if (!text.empty())
     words = std::string{text} + ": " + std::string{text_of(code)};
@@ -269,12 +305,12 @@ void room_log::refuse(const waiting_request& x, ec code, std::string_view text) 
 void room_log::refuse(const waiting_request& x, const complaint& why) {
   if (why.text.empty())
     return refuse(x, why.code);
-  room_.out->count(why.code);
+  room_.out->count(why.code, x.from->tenant, room_.now);
   answer(x, wire::make_error(why.code, why.text));
 }
 
 void room_log::postpone(const waiting_request& x, time_us wait, std::string_view why) {
-  room_.out->count(ec::too_fast);
+  room_.out->count(ec::too_fast, x.from->tenant, room_.now);
   auto ms = static_cast<uint32_t>(std::min<time_us>(wait / 1000 + 1, UINT32_MAX));
   answer(x, wire::error{ec::too_fast, why, true, ms});
 }
@@ -286,8 +322,11 @@ void room_log::flush() {
     return;
   if (building_->revises)
     put_conversation();
+  auto is_metered = (building_->metered_messages | building_->metered_bytes) != 0;
   if (!building_->messages.empty()) // With the row of their results.
-    building_->what.rows.reserve(building_->what.rows.size() + 2);
+    building_->what.rows.reserve(building_->what.rows.size() + 2 + size_t{is_metered});
+  if (is_metered)
+    put_usage(*building_);
   put_messages(*building_);
   put_results(*building_);
   places_.cover(*building_);

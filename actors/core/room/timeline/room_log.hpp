@@ -50,6 +50,8 @@ struct pending_append {
   bool changes_rows = false;      ///< It may change the counts or previews of all members.
   bool may_wait = false;          ///< As in `append`.
   std::vector<user_id> resting{}; ///< It grants their rests.
+  int64_t metered_messages = 0;   ///< What it adds to the tenant's usage.
+  int64_t metered_bytes = 0;
 
   /// Whether what comes next belongs into another one.
   bool full() const noexcept {
@@ -102,6 +104,14 @@ public:
   /// Tells the members, or one, that this append may change their counts or previews.
   void note_row_change();
   void note_row_change(user_id user);
+
+  /// Tells the tenant's usage that a stored record has another size, or is gone.
+  void note_size(seq_t seq, size_t before, size_t after);
+
+  /// Lets the next purge of each replica rewrite the files that have rows of this conversation.
+  void mark_for_purge() {
+    rows().erase(keys::purge_mark(room_.id));
+  }
 
   /// Puts a row that the append may have already; only the last value is written.
   void put_again(const key& at, frame value);
@@ -216,6 +226,15 @@ public:
   }
 
 private:
+  /// This life's row of the tenant's usage in the current period.
+  struct usage_row {
+    uint64_t period = 0;
+    key at;
+    record::usage sum{};
+  };
+
+  void meter(seq_t seq, size_t bytes, bool is_message);
+  void put_usage(pending_append& x);
   void plan_reorder();
   void enter_tenant();
   void put_messages(pending_append& x) const;
@@ -230,6 +249,7 @@ private:
   uint64_t lazy_ = 0;    ///< The number of the last lazy append.
   uint64_t version_ = 0; ///< The last time that numbered an outbox row.
   bool has_only_note_ = false;
+  std::unique_ptr<usage_row> usage_;
   std::unique_ptr<pending_append> building_;
   fifo<std::unique_ptr<pending_append>> in_flight_;
 };

@@ -20,7 +20,7 @@ std::string text_of(const wire::content& x) {
   wire::for_each_text(x, [&result](wire::text_field field, std::string_view text) {
     if (field == wire::text_field::text)
       result.append(text);
-    else if (field == wire::text_field::file_name)
+    else if (field == wire::text_field::file_name || field == wire::text_field::poll_option)
       result.append("\n").append(text);
   });
   return result;

@@ -68,13 +68,6 @@ void put_roster(http_call& x) {
   });
 }
 
-void put_tenant(http_call& x) {
-  if (x.arguments().value("delete_after_days", nlohmann::json{}) == 0)
-    return x.refuse(ec::malformed,
-                    "'delete_after_days' must be at least 1; DELETE deletes at once");
-  ask_request(x);
-}
-
 void put_word_list(http_call& x) {
   read_word_list(x, std::make_shared<std::string>());
 }

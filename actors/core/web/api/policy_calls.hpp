@@ -9,9 +9,6 @@ class http_call;
 /// Creates the room if the path has its key, and then sets its roster.
 void put_roster(http_call& x);
 
-/// Refuses a deletion after 0 days, which the wire cannot tell from a request to resume.
-void put_tenant(http_call& x);
-
 /// The body and the answer are the list as a text.
 void put_word_list(http_call& x);
 void get_word_list(http_call& x);

@@ -23,6 +23,7 @@ export const forms: Record<string, (x: FieldReader, name: string) => unknown> = 
   end_of_mute: (x, name) => x.time(name),
   json: (x, name) => x.json(name),
   feed: (x, name) => x.uint32(name),
+  positive: (x, name) => x.uint32(name),
   page: (x, name) => x.id(name),
 };
 

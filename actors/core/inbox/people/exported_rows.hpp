@@ -1,0 +1,38 @@
+#pragma once
+
+#include "schema/peer/shard_read.hpp"
+#include "schema/record.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <optional>
+#include <vector>
+
+// What a user's export shows of each row. It leaves out credentials, push tokens and keys, and all
+// that would tell who has reported or blocked the user. Times are microseconds since 1970.
+
+namespace parley::core::exported_rows {
+
+using results = std::vector<std::vector<row>>;
+
+std::vector<query> queries_of_account(user_id user, std::string_view tenant);
+nlohmann::json of_account(const record::account& x, const results& found);
+
+/// Returns null for a row that only remembers a version.
+nlohmann::json of_contact(const row& x);
+
+nlohmann::json of_file(const row& x);
+
+std::vector<query> queries_of_conversation(user_id user, conversation_id id);
+
+/// The user's part in one conversation, from the results of those queries.
+struct conversation {
+  conversation(conversation_id id, const record::account& user, const results& found);
+
+  std::optional<record::conversation> row;
+  std::optional<record::member> member;
+  bool is_listed = false;
+  nlohmann::json data; ///< Null if the user is not to know of the conversation.
+};
+
+} // namespace parley::core::exported_rows
