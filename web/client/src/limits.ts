@@ -210,6 +210,7 @@ export const pagedRequests = [
   "ask_presence",
   "delivery",
   "export_page",
+  "export_user",
   "find_people",
   "get_avatar",
   "get_case",
@@ -223,5 +224,6 @@ export const pagedRequests = [
   "room_log",
   "search",
   "search_all",
+  "usage",
   "vault",
 ];

@@ -447,6 +447,15 @@ export class Backend extends Transport {
     });
   }
 
+  /** Deletes a room or a direct chat permanently, and answers 202 if that takes longer. */
+  async deleteConversation(
+    conversation: string, options?: CallOptions,
+  ): Promise<api.Change | undefined> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}`, options,
+    });
+  }
+
   /** Makes new messages disappear after a time; in a direct chat, only your own. */
   async setDisappearing(
     conversation: string, body: api.SetDisappearingBody, options?: CallOptions,
@@ -816,6 +825,33 @@ export class Backend extends Transport {
     });
   }
 
+  /** Reads one page of all that is stored about a user. */
+  async exportUser(
+    name: string, options?: CallOptions & api.ExportUserQuery,
+  ): Promise<api.UserExport> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/export`, options,
+    });
+  }
+
+  /** Closes an account, and begins to erase its data from the disks of all nodes. */
+  async eraseUser(
+    name: string, options?: CallOptions,
+  ): Promise<api.Erasure> {
+    return this.call({
+      method: "POST", path: path`/v1/users/${name}/erasure`, options,
+    });
+  }
+
+  /** Tells whether a user's data is gone from the disks of all nodes. */
+  async getErasure(
+    name: string, options?: CallOptions,
+  ): Promise<api.Erasure> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/erasure`, options,
+    });
+  }
+
   /** Sends a message to every account. */
   async broadcast(
     body: api.BroadcastBody = {}, options?: KeyedOptions,
@@ -1013,6 +1049,24 @@ export class Backend extends Transport {
   ): Promise<api.Tenant> {
     return this.call({
       method: "DELETE", path: path`/v1/tenants/${tenant}`, options,
+    });
+  }
+
+  /** Replaces the quotas of a tenant. */
+  async putQuotas(
+    tenant: string, body: api.PutQuotasBody, options?: CallOptions,
+  ): Promise<api.Tenant> {
+    return this.call({
+      method: "PUT", path: path`/v1/tenants/${tenant}/quotas`, json: body, options,
+    });
+  }
+
+  /** Shows a tenant's users, active users, messages and stored bytes in a month, by day. */
+  async getUsage(
+    tenant: string, options?: CallOptions & api.GetUsageQuery,
+  ): Promise<api.Usage> {
+    return this.call({
+      method: "GET", path: path`/v1/tenants/${tenant}/usage`, options,
     });
   }
 

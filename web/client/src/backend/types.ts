@@ -486,6 +486,16 @@ export type PulledFeed = {
   conflicts: string[];
 };
 
+/** Replaces the quotas of a tenant. */
+export type PutQuotasBody = {
+  /** The greatest number of users. Without it, or with 0, there is no limit. */
+  max_users?: number;
+  /** The greatest size of all files together. */
+  max_file_bytes?: number;
+  /** The greatest rate of messages on each node. */
+  max_messages_per_minute?: number;
+};
+
 /** Creates or replaces a profile of rights. */
 export type PutRightsProfileBody = {
   /** The names of rights that its users gain. */
@@ -1169,6 +1179,11 @@ export type ListChatsQuery = {
   limit?: number;
 };
 
+export type ExportUserQuery = {
+  /** The `next` of the previous answer. Leave it out to get the first page. */
+  page?: Bytes;
+};
+
 export type ListNoticesQuery = {
   /** The number of the shard whose notices are wanted, from 0 to 63. Each shard has its own list of notices. */
   feed?: number;
@@ -1226,6 +1241,11 @@ export type QueryRoomsQuery = {
   /** The `next` of the page before. */
   page?: Bytes;
   limit?: number;
+};
+
+export type GetUsageQuery = {
+  /** A month in UTC, such as 2027-01. By default it is the current one. */
+  month?: string;
 };
 
 export type ListTenantsQuery = {

@@ -76,6 +76,9 @@ export interface ClientFrame {
   list_scheduled?: ClientFrame_ScheduledRequest; remind?: ClientFrame_Remind; files?: ClientFrame_FilesRequest;
   search_all?: ClientFrame_SearchAll; unread_threads?: ClientFrame_UnreadThreads; read_all?: null;
   query_rooms?: ClientFrame_QueryRooms; delivery?: ClientFrame_DeliveryRequest;
+  delete_conversation?: ClientFrame_DeleteConversation; export_user?: ClientFrame_ExportUser;
+  erase_user?: ClientFrame_ErasureRequest; get_erasure?: ClientFrame_ErasureRequest; usage?: ClientFrame_UsageRequest;
+  put_quotas?: ClientFrame_PutQuotas;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -132,7 +135,10 @@ export const ClientFrame: Struct<ClientFrame> =
     ["remind", ClientFrame_Remind, 0, 113], ["files", ClientFrame_FilesRequest, 0, 114],
     ["search_all", ClientFrame_SearchAll, 0, 115], ["unread_threads", ClientFrame_UnreadThreads, 0, 116],
     ["read_all", "Void", 0, 117], ["query_rooms", ClientFrame_QueryRooms, 0, 118],
-    ["delivery", ClientFrame_DeliveryRequest, 0, 119],
+    ["delivery", ClientFrame_DeliveryRequest, 0, 119], ["delete_conversation", ClientFrame_DeleteConversation, 0, 120],
+    ["export_user", ClientFrame_ExportUser, 0, 121], ["erase_user", ClientFrame_ErasureRequest, 0, 122],
+    ["get_erasure", ClientFrame_ErasureRequest, 0, 123], ["usage", ClientFrame_UsageRequest, 0, 124],
+    ["put_quotas", ClientFrame_PutQuotas, 0, 125],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
@@ -408,6 +414,14 @@ export const ClientFrame_DecideCase: Struct<ClientFrame_DecideCase> =
     seq: { required: true }, decision: { required: true }, tell: { optional: true },
   });
 
+export interface ClientFrame_DeleteConversation {
+  conversation: Id;
+}
+export const ClientFrame_DeleteConversation: Struct<ClientFrame_DeleteConversation> =
+  struct(0, 1, 0, () => [
+    ["conversation", Id, 0],
+  ]);
+
 export interface ClientFrame_DeliveryRequest {
   conversation: Id; seq: bigint; name: string;
 }
@@ -446,6 +460,16 @@ export const ClientFrame_Enter: Struct<ClientFrame_Enter> =
     ["room", Id, 0], ["code", "Data", 1], ["look", "Bool", 0],
   ]);
 
+export interface ClientFrame_ErasureRequest {
+  name: string;
+}
+export const ClientFrame_ErasureRequest: Struct<ClientFrame_ErasureRequest> =
+  struct(0, 1, 0, () => [
+    ["name", "Text", 0],
+  ], {
+    name: { required: true, form: "name" },
+  });
+
 export interface ClientFrame_Expel {
   room: Id; members: string[]; until: bigint; reason: string; wipe: number;
 }
@@ -465,6 +489,16 @@ export const ClientFrame_ExportRequest: Struct<ClientFrame_ExportRequest> =
     ["conversation", Id, 0], ["after", Id, 1], ["timers", "Data", 2],
   ], {
     after: { json: "page", optional: true, form: "page" }, timers: { optional: true },
+  });
+
+export interface ClientFrame_ExportUser {
+  name: string; page: Uint8Array;
+}
+export const ClientFrame_ExportUser: Struct<ClientFrame_ExportUser> =
+  struct(0, 2, 0, () => [
+    ["name", "Text", 0], ["page", "Data", 1],
+  ], {
+    name: { required: true, form: "name" }, page: { optional: true },
   });
 
 export interface ClientFrame_FilesRequest {
@@ -852,6 +886,18 @@ export const ClientFrame_PutFile: Struct<ClientFrame_PutFile> =
     hash: { json: "sha256" }, size: { required: true }, unnamed: { json: "" }, found: { json: "" },
   });
 
+export interface ClientFrame_PutQuotas {
+  tenant: string; max_users: bigint; max_file_bytes: bigint; max_messages_per_minute: number;
+}
+export const ClientFrame_PutQuotas: Struct<ClientFrame_PutQuotas> =
+  struct(3, 1, 0, () => [
+    ["tenant", "Text", 0], ["max_users", "BigUint64", 0], ["max_file_bytes", "BigUint64", 1],
+    ["max_messages_per_minute", "Uint32", 4],
+  ], {
+    tenant: { required: true }, max_users: { optional: true }, max_file_bytes: { optional: true },
+    max_messages_per_minute: { optional: true },
+  });
+
 export interface ClientFrame_PutTenant {
   tenant: string; suspended: boolean; delete_after_days: number;
 }
@@ -859,7 +905,7 @@ export const ClientFrame_PutTenant: Struct<ClientFrame_PutTenant> =
   struct(1, 1, 0, () => [
     ["tenant", "Text", 0], ["suspended", "Bool", 0], ["delete_after_days", "Uint32", 1],
   ], {
-    tenant: { required: true }, delete_after_days: { optional: true },
+    tenant: { required: true }, delete_after_days: { optional: true, form: "positive" },
   });
 
 export interface ClientFrame_PutUser {
@@ -1261,6 +1307,16 @@ export const ClientFrame_Unschedule: Struct<ClientFrame_Unschedule> =
     ["conversation", Id, 0], ["id", "BigUint64", 0],
   ], {
     id: { required: true, json: "scheduled", form: "short_id" },
+  });
+
+export interface ClientFrame_UsageRequest {
+  tenant: string; month: string;
+}
+export const ClientFrame_UsageRequest: Struct<ClientFrame_UsageRequest> =
+  struct(0, 2, 0, () => [
+    ["tenant", "Text", 0], ["month", "Text", 1],
+  ], {
+    tenant: { required: true }, month: { optional: true },
   });
 
 export interface ClientFrame_VaultRequest {
@@ -1728,7 +1784,8 @@ export interface ServerFrame {
   cases?: ServerFrame_CasesPage; report_case?: ServerFrame_Case; can?: ServerFrame_Can; tally?: Tally;
   signal?: ServerFrame_Signal; scheduled?: ServerFrame_Scheduled; scheduled_page?: ServerFrame_ScheduledPage;
   found_all?: ServerFrame_FoundAll; unread_threads?: ServerFrame_UnreadThreadsPage;
-  active_rooms?: ServerFrame_ActiveRooms; delivery?: ServerFrame_Delivery;
+  active_rooms?: ServerFrame_ActiveRooms; delivery?: ServerFrame_Delivery; user_export?: ServerFrame_UserExport;
+  erasure?: ServerFrame_Erasure; usage?: ServerFrame_Usage;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1766,7 +1823,8 @@ export const ServerFrame: Struct<ServerFrame> =
     ["signal", ServerFrame_Signal, 0, 70], ["scheduled", ServerFrame_Scheduled, 0, 71],
     ["scheduled_page", ServerFrame_ScheduledPage, 0, 72], ["found_all", ServerFrame_FoundAll, 0, 73],
     ["unread_threads", ServerFrame_UnreadThreadsPage, 0, 74], ["active_rooms", ServerFrame_ActiveRooms, 0, 75],
-    ["delivery", ServerFrame_Delivery, 0, 76],
+    ["delivery", ServerFrame_Delivery, 0, 76], ["user_export", ServerFrame_UserExport, 0, 77],
+    ["erasure", ServerFrame_Erasure, 0, 78], ["usage", ServerFrame_Usage, 0, 79],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -2020,6 +2078,22 @@ export const ServerFrame_Dropped: Struct<ServerFrame_Dropped> =
   struct(1, 1, 0, () => [
     ["conversation", Id, 0], ["count", "BigUint64", 0],
   ]);
+
+export interface ServerFrame_Erasure {
+  state: ServerFrame_Erasure_State; requested: bigint; finished: bigint;
+}
+export const ServerFrame_Erasure: Struct<ServerFrame_Erasure> =
+  struct(3, 0, 0, () => [
+    ["state", ServerFrame_Erasure_State, 0], ["requested", "BigInt64", 1], ["finished", "BigInt64", 2],
+  ], {
+    finished: { optional: true },
+  });
+
+export type ServerFrame_Erasure_State =
+  typeof ServerFrame_Erasure_State.names[number] | "unknown";
+export const ServerFrame_Erasure_State = { names: [
+  "pending", "erased",
+] } as const;
 
 export interface ServerFrame_Exported {
   conversation: Id; key: string; direct: boolean; dissolved: boolean; head: ConversationHead; members: MemberState[];
@@ -2547,14 +2621,16 @@ export const ServerFrame_Signal: Struct<ServerFrame_Signal> =
 
 export interface ServerFrame_Tenant {
   tenant: string; created: bigint; state: TenantState; deleted_conversations: bigint; deleted_users: bigint;
-  delete_at: bigint;
+  delete_at: bigint; max_users: bigint; max_file_bytes: bigint; max_messages_per_minute: number;
 }
 export const ServerFrame_Tenant: Struct<ServerFrame_Tenant> =
-  struct(5, 1, 0, () => [
+  struct(7, 1, 0, () => [
     ["tenant", "Text", 0], ["created", "BigInt64", 0], ["state", TenantState, 4],
     ["deleted_conversations", "BigUint64", 2], ["deleted_users", "BigUint64", 3], ["delete_at", "BigInt64", 4],
+    ["max_users", "BigUint64", 5], ["max_file_bytes", "BigUint64", 6], ["max_messages_per_minute", "Uint32", 3],
   ], {
     deleted_conversations: { optional: true }, deleted_users: { optional: true }, delete_at: { optional: true },
+    max_users: { optional: true }, max_file_bytes: { optional: true }, max_messages_per_minute: { optional: true },
   });
 
 export interface ServerFrame_TenantsPage {
@@ -2614,6 +2690,36 @@ export const ServerFrame_UnreadThreadsPage: Struct<ServerFrame_UnreadThreadsPage
     next: { optional: true },
   });
 
+export interface ServerFrame_Usage {
+  tenant: string; month: string; figures: ServerFrame_UsageFigures; days: ServerFrame_UsageDay[]; counting: boolean;
+}
+export const ServerFrame_Usage: Struct<ServerFrame_Usage> =
+  struct(1, 4, 0, () => [
+    ["tenant", "Text", 0], ["month", "Text", 1], ["figures", ServerFrame_UsageFigures, 2],
+    ["days", { list: ServerFrame_UsageDay }, 3], ["counting", "Bool", 0],
+  ], {
+    figures: { flat: true }, counting: { optional: true },
+  });
+
+export interface ServerFrame_UsageDay {
+  day: string; figures: ServerFrame_UsageFigures;
+}
+export const ServerFrame_UsageDay: Struct<ServerFrame_UsageDay> =
+  struct(0, 2, 0, () => [
+    ["day", "Text", 0], ["figures", ServerFrame_UsageFigures, 1],
+  ], {
+    figures: { flat: true },
+  });
+
+export interface ServerFrame_UsageFigures {
+  users: bigint; active_users: bigint; messages: bigint; stored_bytes: bigint; file_bytes: bigint;
+}
+export const ServerFrame_UsageFigures: Struct<ServerFrame_UsageFigures> =
+  struct(5, 0, 0, () => [
+    ["users", "BigUint64", 0], ["active_users", "BigUint64", 1], ["messages", "BigUint64", 2],
+    ["stored_bytes", "BigUint64", 3], ["file_bytes", "BigUint64", 4],
+  ]);
+
 export interface ServerFrame_User {
   name: string; id: string; profile: Profile; locked: boolean; repeated: boolean; confined: boolean; directory: string;
   data: string; tenant: string; rights: string;
@@ -2627,6 +2733,16 @@ export const ServerFrame_User: Struct<ServerFrame_User> =
     $: { shape: "AvatarAddress" }, id: { optional: true }, profile: { flat: true }, repeated: { optional: true },
     confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
     tenant: { optional: true }, rights: { optional: true },
+  });
+
+export interface ServerFrame_UserExport {
+  data: string; records: Uint8Array[]; next: Uint8Array;
+}
+export const ServerFrame_UserExport: Struct<ServerFrame_UserExport> =
+  struct(0, 3, 0, () => [
+    ["data", "Text", 0], ["records", { list: "Data" }, 1], ["next", "Data", 2],
+  ], {
+    data: { optional: true, form: "json" }, records: { json: "messages", form: "message" }, next: { optional: true },
   });
 
 export interface ServerFrame_UserProfile {

@@ -772,6 +772,18 @@ export type ClientFrame = {
   query_rooms?: QueryRoomsRequest;
   /** Tells how far a message has come on its way to a user, and which rule holds it back. */
   delivery?: DeliveryRequest;
+  /** Deletes a room or a direct chat permanently. This and the next five need the feature `lifecycle`. */
+  delete_conversation?: DeleteConversationRequest;
+  /** Reads one page of all that is stored about a user. */
+  export_user?: ExportUserRequest;
+  /** Closes an account, and erases its data from the disks of all nodes. */
+  erase_user?: EraseUserRequest;
+  /** Tells whether that is finished. */
+  get_erasure?: GetErasureRequest;
+  /** Shows a tenant's usage in one month, by day. */
+  usage?: UsageRequest;
+  /** Replaces the quotas of a tenant. */
+  put_quotas?: PutQuotasRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -1322,6 +1334,11 @@ export type DecideCaseRequest = {
   tell?: string;
 };
 
+/** Deletes a room or a direct chat permanently. This and the next five need the feature `lifecycle`. */
+export type DeleteConversationRequest = {
+  conversation: ConversationInput;
+};
+
 /** Deletes a profile of rights. Users who still have it have no rights. */
 export type DeleteProfileRequest = {
   profile: string;
@@ -1486,6 +1503,22 @@ export type EnterRequest = {
   /** The request only shows the room to which the link leads, and does not join it. The answer is `invitation`. */
   look?: boolean;
 };
+
+/** Closes an account, and erases its data from the disks of all nodes. */
+export type EraseUserRequest = {
+  name: string;
+};
+
+/** The progress of a user's erasure. */
+export type Erasure = {
+  state: ErasureState;
+  requested: Time;
+  /** The time since which no node's disk has the data. */
+  finished?: Time;
+};
+
+/** An erasure is pending until every node has purged its disk. */
+export type ErasureState = "pending" | "erased";
 
 /** The node has refused a request, or is closing the connection. */
 export type Error = {
@@ -1735,6 +1768,13 @@ export type ExportPageRequest = {
   timers?: Bytes;
 };
 
+/** Reads one page of all that is stored about a user. */
+export type ExportUserRequest = {
+  name: string;
+  /** The `next` of the previous answer. Leave it out to get the first page. */
+  page?: Bytes;
+};
+
 /** The settings of a conversation, and one page of its current and past members. */
 export type Exported = {
   conversation: Id;
@@ -1913,6 +1953,11 @@ export type GetCaseRequest = {
   seq: number;
   /** With `people`, the answer has the profiles and the app's ids of the users whom it names. */
   with?: string[];
+};
+
+/** Tells whether that is finished. */
+export type GetErasureRequest = {
+  name: string;
 };
 
 /** Downloads a piece of the file of a message or an edit that the user can see. */
@@ -3177,6 +3222,16 @@ export type PollInput = {
   ends?: TimeInput;
 };
 
+/** A member has cast, changed or withdrawn a vote. Only webhooks that name this type get it. */
+export type PollVotedEvent = {
+  /** The id of the event. A repeat of the event has the same id. */
+  id: string;
+  /** The time at which the event happened. */
+  time: Time;
+  type: "poll.voted";
+  data: VoteData;
+};
+
 /** The node answers the client's `ping` with this. */
 export type Pong = object;
 
@@ -3379,6 +3434,18 @@ export type PutProfileRequest = {
   allow?: string[];
   /** The names of rights that its users lose. */
   deny?: string[];
+};
+
+/** Replaces the quotas of a tenant. */
+export type PutQuotasRequest = {
+  /** The name of the tenant. */
+  tenant: string;
+  /** The greatest number of users. Without it, or with 0, there is no limit. */
+  max_users?: number;
+  /** The greatest size of all files together. */
+  max_file_bytes?: number;
+  /** The greatest rate of messages on each node. */
+  max_messages_per_minute?: number;
 };
 
 /** Creates or replaces a room type. */
@@ -4844,6 +4911,9 @@ export type ServerFrame = {
   unread_threads?: UnreadThreadsPage;
   active_rooms?: ActiveRooms;
   delivery?: Delivery;
+  user_export?: UserExport;
+  erasure?: Erasure;
+  usage?: Usage;
 };
 
 /** The device is now logged in. */
@@ -5070,6 +5140,10 @@ export type Tenant = {
   deleted_users?: number;
   /** When its scheduled deletion begins, in microseconds since 1970. */
   delete_at?: Time;
+  /** The quota of users. Each quota is missing if there is none. */
+  max_users?: number;
+  max_file_bytes?: number;
+  max_messages_per_minute?: number;
 };
 
 /** The tenant that an event is about. */
@@ -5348,6 +5422,50 @@ export type UnsealedText = {
   text: string;
 };
 
+/** A tenant's usage in one month. */
+export type Usage = {
+  tenant: string;
+  month: string;
+  /** The number of users at its end. */
+  users: number;
+  /** The number of users who were active from the beginning of the month to its end. */
+  active_users: number;
+  /** The number of messages that were sent in it. */
+  messages: number;
+  /** The size of all messages and files at its end. */
+  stored_bytes: number;
+  /** The share of files in that size. */
+  file_bytes: number;
+  /** The days of the month up to today, oldest first. */
+  days: UsageDay[];
+  /** Users and files from before release 0.5.0 are still being counted, so ask again later. */
+  counting?: boolean;
+};
+
+/** A tenant's usage on one day. */
+export type UsageDay = {
+  /** A date in UTC, such as 2027-01-03. */
+  day: string;
+  /** The number of users at its end. */
+  users: number;
+  /** The number of users who were active from the beginning of the month to its end. */
+  active_users: number;
+  /** The number of messages that were sent in it. */
+  messages: number;
+  /** The size of all messages and files at its end. */
+  stored_bytes: number;
+  /** The share of files in that size. */
+  file_bytes: number;
+};
+
+/** Shows a tenant's usage in one month, by day. */
+export type UsageRequest = {
+  /** The name of the tenant. */
+  tenant: string;
+  /** A month in UTC, such as 2027-01. By default it is the current one. */
+  month?: string;
+};
+
 /** An account, as the backend that manages it sees it. */
 export type User = {
   name: string;
@@ -5422,6 +5540,19 @@ export type UserDeletedEvent = {
   time: Time;
   type: "user.deleted";
   data: DeletionData;
+};
+
+/** One page of all that is stored about a user. It may be empty although more pages follow. */
+export type UserExport = {
+  /**
+   * An object with some of `account`, `online_sessions`, `invitations`, `reports`, `contacts`, `files`, `conversation`
+   * and `decisions`.
+   */
+  data?: AppData;
+  /** Records of one conversation, oldest first. In Cap'n Proto each is a framed ServerFrame. */
+  messages: Message[];
+  /** The `page` of the next request. It is missing on the last page. */
+  next?: Bytes;
 };
 
 /** The public keys of one user. */
@@ -5528,6 +5659,21 @@ export type VersionsRequest = {
 /** The people who may see a user's presence. */
 export type Visibility = "contacts" | "everyone" | "nobody";
 
+/** A vote in the poll with this seq. */
+export type VoteData = {
+  /** The name of the user. */
+  user: string;
+  /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
+  people?: Profile[];
+  /** The tenant to which the user belongs, if any. */
+  tenant?: string;
+  conversation: Id;
+  seq: number;
+  /** The indexes of the chosen options; empty for a withdrawal. It is missing without content. */
+  options?: number[];
+  room?: RoomContext;
+};
+
 /** Votes in a poll. */
 export type VoteRequest = {
   conversation: ConversationInput;
@@ -5550,7 +5696,7 @@ export type WebhookEvent =
   | MemberBannedEvent | MemberUnbannedEvent | MemberMutedEvent | UserRegisteredEvent | UserDeletedEvent
   | UserLockedEvent | UserUnlockedEvent | UserAwayEvent | DeviceAddedEvent | DeviceRevokedEvent | ContactAcceptedEvent
   | EventsLostEvent | WebhookTestEvent | UserBlockedEvent | UserUnblockedEvent | ReportCreatedEvent | ReportDecidedEvent
-  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent | DeploymentRestoredEvent;
+  | TenantDeletedEvent | TimerUnreadEvent | TimerRefusedEvent | DeploymentRestoredEvent | PollVotedEvent;
 
 /** An operator tests the webhook. */
 export type WebhookTestEvent = {
@@ -5736,6 +5882,12 @@ export type Answers = {
   read_all: Done;
   query_rooms: ActiveRooms;
   delivery: Delivery;
+  delete_conversation: Change;
+  export_user: UserExport;
+  erase_user: Erasure;
+  get_erasure: Erasure;
+  usage: Usage;
+  put_quotas: Tenant;
 };
 
 export const eventKinds: readonly EventKind[] = [

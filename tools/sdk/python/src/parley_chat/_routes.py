@@ -1446,6 +1446,24 @@ class Routes(Transport):
         answer: models.Conversation = parse(models.Conversation, raw)
         return answer
 
+    def delete_conversation(
+        self,
+        conversation: str,
+    ) -> models.Change | None:
+        """Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        """
+        raw = self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}",
+            path={
+                "conversation": conversation,
+            },
+        ))
+        answer: models.Change | None = parse(models.Change | None, raw)
+        return answer
+
     def set_disappearing(
         self,
         conversation: str,
@@ -2637,6 +2655,63 @@ class Routes(Transport):
         answer: models.SettledFeed = parse(models.SettledFeed, raw)
         return answer
 
+    def export_user(
+        self,
+        name: str,
+        *,
+        page: str | None = None,
+    ) -> models.UserExport:
+        """Reads one page of all that is stored about a user.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/users/{name}/export",
+            path={
+                "name": name,
+            },
+            query={
+                "page": page,
+            },
+        ))
+        answer: models.UserExport = parse(models.UserExport, raw)
+        return answer
+
+    def erase_user(
+        self,
+        name: str,
+    ) -> models.Erasure:
+        """Closes an account, and begins to erase its data from the disks of all nodes.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/users/{name}/erasure",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.Erasure = parse(models.Erasure, raw)
+        return answer
+
+    def get_erasure(
+        self,
+        name: str,
+    ) -> models.Erasure:
+        """Tells whether a user's data is gone from the disks of all nodes.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/users/{name}/erasure",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.Erasure = parse(models.Erasure, raw)
+        return answer
+
     def broadcast(
         self,
         *,
@@ -3237,6 +3312,58 @@ class Routes(Transport):
             },
         ))
         answer: models.Tenant = parse(models.Tenant, raw)
+        return answer
+
+    def put_quotas(
+        self,
+        tenant: str,
+        *,
+        max_users: int | None = None,
+        max_file_bytes: int | None = None,
+        max_messages_per_minute: int | None = None,
+    ) -> models.Tenant:
+        """Replaces the quotas of a tenant.
+
+        :param max_users: The greatest number of users. Without it, or with 0, there is no limit.
+        :param max_file_bytes: The greatest size of all files together.
+        :param max_messages_per_minute: The greatest rate of messages on each node.
+        :param tenant: The name of the tenant.
+        """
+        raw = self._call(Call(
+            "PUT", "/v1/tenants/{tenant}/quotas",
+            path={
+                "tenant": tenant,
+            },
+            body={
+                "max_users": max_users,
+                "max_file_bytes": max_file_bytes,
+                "max_messages_per_minute": max_messages_per_minute,
+            },
+        ))
+        answer: models.Tenant = parse(models.Tenant, raw)
+        return answer
+
+    def get_usage(
+        self,
+        tenant: str,
+        *,
+        month: str | None = None,
+    ) -> models.Usage:
+        """Shows a tenant's users, active users, messages and stored bytes in a month, by day.
+
+        :param tenant: The name of the tenant.
+        :param month: A month in UTC, such as 2027-01. By default it is the current one.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/tenants/{tenant}/usage",
+            path={
+                "tenant": tenant,
+            },
+            query={
+                "month": month,
+            },
+        ))
+        answer: models.Usage = parse(models.Usage, raw)
         return answer
 
     def list_tenants(
@@ -5029,6 +5156,24 @@ class AsyncRoutes(AsyncTransport):
         answer: models.Conversation = parse(models.Conversation, raw)
         return answer
 
+    async def delete_conversation(
+        self,
+        conversation: str,
+    ) -> models.Change | None:
+        """Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
+
+        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
+        keys may also write key:KEY or id:ID.
+        """
+        raw = await self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}",
+            path={
+                "conversation": conversation,
+            },
+        ))
+        answer: models.Change | None = parse(models.Change | None, raw)
+        return answer
+
     async def set_disappearing(
         self,
         conversation: str,
@@ -6220,6 +6365,63 @@ class AsyncRoutes(AsyncTransport):
         answer: models.SettledFeed = parse(models.SettledFeed, raw)
         return answer
 
+    async def export_user(
+        self,
+        name: str,
+        *,
+        page: str | None = None,
+    ) -> models.UserExport:
+        """Reads one page of all that is stored about a user.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/users/{name}/export",
+            path={
+                "name": name,
+            },
+            query={
+                "page": page,
+            },
+        ))
+        answer: models.UserExport = parse(models.UserExport, raw)
+        return answer
+
+    async def erase_user(
+        self,
+        name: str,
+    ) -> models.Erasure:
+        """Closes an account, and begins to erase its data from the disks of all nodes.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/users/{name}/erasure",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.Erasure = parse(models.Erasure, raw)
+        return answer
+
+    async def get_erasure(
+        self,
+        name: str,
+    ) -> models.Erasure:
+        """Tells whether a user's data is gone from the disks of all nodes.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/users/{name}/erasure",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.Erasure = parse(models.Erasure, raw)
+        return answer
+
     async def broadcast(
         self,
         *,
@@ -6820,6 +7022,58 @@ class AsyncRoutes(AsyncTransport):
             },
         ))
         answer: models.Tenant = parse(models.Tenant, raw)
+        return answer
+
+    async def put_quotas(
+        self,
+        tenant: str,
+        *,
+        max_users: int | None = None,
+        max_file_bytes: int | None = None,
+        max_messages_per_minute: int | None = None,
+    ) -> models.Tenant:
+        """Replaces the quotas of a tenant.
+
+        :param max_users: The greatest number of users. Without it, or with 0, there is no limit.
+        :param max_file_bytes: The greatest size of all files together.
+        :param max_messages_per_minute: The greatest rate of messages on each node.
+        :param tenant: The name of the tenant.
+        """
+        raw = await self._call(Call(
+            "PUT", "/v1/tenants/{tenant}/quotas",
+            path={
+                "tenant": tenant,
+            },
+            body={
+                "max_users": max_users,
+                "max_file_bytes": max_file_bytes,
+                "max_messages_per_minute": max_messages_per_minute,
+            },
+        ))
+        answer: models.Tenant = parse(models.Tenant, raw)
+        return answer
+
+    async def get_usage(
+        self,
+        tenant: str,
+        *,
+        month: str | None = None,
+    ) -> models.Usage:
+        """Shows a tenant's users, active users, messages and stored bytes in a month, by day.
+
+        :param tenant: The name of the tenant.
+        :param month: A month in UTC, such as 2027-01. By default it is the current one.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/tenants/{tenant}/usage",
+            path={
+                "tenant": tenant,
+            },
+            query={
+                "month": month,
+            },
+        ))
+        answer: models.Usage = parse(models.Usage, raw)
         return answer
 
     async def list_tenants(

@@ -83,6 +83,12 @@ DeviceKind: TypeAlias = str | Literal[
 """The kind of a device. The operator decides how many devices of one kind may be online."""
 
 
+ErasureState: TypeAlias = str | Literal[
+    "pending", "erased"
+]
+"""An erasure is pending until every node has purged its disk."""
+
+
 ErrorCode: TypeAlias = str | Literal[
     "none", "malformed", "unsupported", "too_large", "hello_first", "login_first", "version",
     "wrong_credentials", "name_taken", "bad_name", "bad_password", "bad_text", "unknown_user",
@@ -1174,6 +1180,15 @@ class EnterByLinkBody(Model):
     look: bool | None = None
     """The request only shows the room to which the link leads, and does not join it. The answer
     is `invitation`."""
+
+
+class Erasure(Model):
+    """The progress of a user's erasure."""
+
+    state: ErasureState
+    requested: int
+    finished: int | None = None
+    """The time since which no node's disk has the data."""
 
 
 class Error(Model):
@@ -2434,6 +2449,17 @@ class PollInput(Model):
     """The time from which the poll takes no votes. Without it, a request ends the poll."""
 
 
+class PollVotedEvent(Model):
+    """A member has cast, changed or withdrawn a vote. Only webhooks that name this type get it."""
+
+    id: str
+    """The id of the event. A repeat of the event has the same id."""
+    time: int
+    """The time at which the event happened."""
+    type: Literal["poll.voted"]
+    data: VoteData
+
+
 class Presence(Model):
     """The presence of a user, as far as the user who asks may see it."""
 
@@ -2609,6 +2635,17 @@ class PushWordsInput(Model):
     """The words for a recalled message. The default is 'Message deleted'."""
     call: str | None = None
     """The words for a call. The default is 'Incoming call'."""
+
+
+class PutQuotasBody(Model):
+    """Replaces the quotas of a tenant."""
+
+    max_users: int | None = None
+    """The greatest number of users. Without it, or with 0, there is no limit."""
+    max_file_bytes: int | None = None
+    """The greatest size of all files together."""
+    max_messages_per_minute: int | None = None
+    """The greatest rate of messages on each node."""
 
 
 class PutRightsProfileBody(Model):
@@ -3836,6 +3873,9 @@ class ServerFrame(Model):
     unread_threads: UnreadThreadsPage | None = None
     active_rooms: ActiveRooms | None = None
     delivery: Delivery | None = None
+    user_export: UserExport | None = None
+    erasure: Erasure | None = None
+    usage: Usage | None = None
 
 
 class Session(Model):
@@ -3999,6 +4039,10 @@ class Tenant(Model):
     """The number of users whom a deletion has reached so far. They follow the conversations."""
     delete_at: int | None = None
     """When its scheduled deletion begins, in microseconds since 1970."""
+    max_users: int | None = None
+    """The quota of users. Each quota is missing if there is none."""
+    max_file_bytes: int | None = None
+    max_messages_per_minute: int | None = None
 
 
 class TenantData(Model):
@@ -4228,6 +4272,44 @@ class Upload(Model):
     """The size of the file in bytes."""
 
 
+class Usage(Model):
+    """A tenant's usage in one month."""
+
+    tenant: str
+    month: str
+    users: int
+    """The number of users at its end."""
+    active_users: int
+    """The number of users who were active from the beginning of the month to its end."""
+    messages: int
+    """The number of messages that were sent in it."""
+    stored_bytes: int
+    """The size of all messages and files at its end."""
+    file_bytes: int
+    """The share of files in that size."""
+    days: list[UsageDay]
+    """The days of the month up to today, oldest first."""
+    counting: bool | None = None
+    """Users and files from before release 0.5.0 are still being counted, so ask again later."""
+
+
+class UsageDay(Model):
+    """A tenant's usage on one day."""
+
+    day: str
+    """A date in UTC, such as 2027-01-03."""
+    users: int
+    """The number of users at its end."""
+    active_users: int
+    """The number of users who were active from the beginning of the month to its end."""
+    messages: int
+    """The number of messages that were sent in it."""
+    stored_bytes: int
+    """The size of all messages and files at its end."""
+    file_bytes: int
+    """The share of files in that size."""
+
+
 class User(Model):
     """An account, as the backend that manages it sees it."""
 
@@ -4297,6 +4379,18 @@ class UserDeletedEvent(Model):
     """The time at which the event happened."""
     type: Literal["user.deleted"]
     data: DeletionData
+
+
+class UserExport(Model):
+    """One page of all that is stored about a user. It may be empty although more pages follow."""
+
+    messages: list[Message]
+    """Records of one conversation, oldest first. In Cap'n Proto each is a framed ServerFrame."""
+    data: dict[str, Any] | None = None
+    """An object with some of `account`, `online_sessions`, `invitations`, `reports`, `contacts`,
+    `files`, `conversation` and `decisions`."""
+    next: str | None = None
+    """The `page` of the next request. It is missing on the last page."""
 
 
 class UserKeys(Model):
@@ -4387,6 +4481,22 @@ class VoteBody(Model):
     options: list[int]
     """The positions of all options that the user chooses, from 0 on. They replace the user's
     earlier vote, so an empty list takes that back."""
+
+
+class VoteData(Model):
+    """A vote in the poll with this seq."""
+
+    user: str
+    """The name of the user."""
+    conversation: str
+    seq: int
+    people: list[Profile] | None = None
+    """The profiles of the users whom the event is about. Only a webhook with `people` gets them."""
+    tenant: str | None = None
+    """The tenant to which the user belongs, if any."""
+    options: list[int] | None = None
+    """The indexes of the chosen options; empty for a withdrawal. It is missing without content."""
+    room: RoomContext | None = None
 
 
 class Way(Model):
@@ -4519,6 +4629,7 @@ WebhookEvent: TypeAlias = Annotated[
     | Annotated[TimerUnreadEvent, Tag("timer.unread")]
     | Annotated[TimerRefusedEvent, Tag("timer.refused")]
     | Annotated[DeploymentRestoredEvent, Tag("deployment.restored")]
+    | Annotated[PollVotedEvent, Tag("poll.voted")]
     | Annotated[UnknownWebhookEvent, Tag("unknown")],
     by_tag("type", {
         "message.created", "message.edited", "message.recalled", "reaction.added",
@@ -4528,7 +4639,7 @@ WebhookEvent: TypeAlias = Annotated[
         "user.registered", "user.deleted", "user.locked", "user.unlocked", "user.away",
         "device.added", "device.revoked", "contact.accepted", "events.lost", "webhook.test",
         "user.blocked", "user.unblocked", "report.created", "report.decided", "tenant.deleted",
-        "timer.unread", "timer.refused", "deployment.restored"
+        "timer.unread", "timer.refused", "deployment.restored", "poll.voted"
     }),
 ]
 """An event tells a webhook or a feed about one thing that happened. A webhook that was added

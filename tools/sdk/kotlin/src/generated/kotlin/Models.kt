@@ -172,6 +172,15 @@ object DeviceKind {
 }
 
 /**
+ * An erasure is pending until every node has purged its disk.
+ * Later releases may add values.
+ */
+object ErasureState {
+    const val PENDING = "pending"
+    const val ERASED = "erased"
+}
+
+/**
  * The reason why a request was refused or a connection was closed. The numbers never change.
  * Later releases may add values.
  */
@@ -1867,6 +1876,16 @@ data class EnterByLinkBody @JvmOverloads constructor(
     var look: Boolean? = null,
 )
 
+/** The progress of a user's erasure. */
+@Serializable
+data class Erasure(
+    /** See [ErasureState]. */
+    val state: String,
+    val requested: Long,
+    /** The time since which no node's disk has the data. */
+    val finished: Long? = null,
+)
+
 /** The node has refused a request, or is closing the connection. */
 @Serializable
 data class Error(
@@ -3447,6 +3466,17 @@ data class PollInput @JvmOverloads constructor(
     var ends: Long? = null,
 )
 
+/** A member has cast, changed or withdrawn a vote. Only webhooks that name this type get it. */
+@Serializable
+data class PollVotedEvent(
+    /** The id of the event. A repeat of the event has the same id. */
+    override val id: String,
+    /** The time at which the event happened. */
+    override val time: Long,
+    override val type: String,
+    val data: VoteData,
+) : WebhookEvent
+
 /** The presence of a user, as far as the user who asks may see it. */
 @Serializable
 data class Presence(
@@ -3640,6 +3670,17 @@ data class PushWordsInput @JvmOverloads constructor(
     var deleted: String? = null,
     /** The words for a call. The default is "Incoming call". */
     var call: String? = null,
+)
+
+/** Replaces the quotas of a tenant. */
+@Serializable
+data class PutQuotasBody @JvmOverloads constructor(
+    /** The greatest number of users. Without it, or with 0, there is no limit. */
+    @SerialName("max_users") var maxUsers: Long? = null,
+    /** The greatest size of all files together. */
+    @SerialName("max_file_bytes") var maxFileBytes: Long? = null,
+    /** The greatest rate of messages on each node. */
+    @SerialName("max_messages_per_minute") var maxMessagesPerMinute: Long? = null,
 )
 
 /** Creates or replaces a profile of rights. */
@@ -5265,6 +5306,9 @@ data class ServerFrame(
     @SerialName("unread_threads") val unreadThreads: UnreadThreadsPage? = null,
     @SerialName("active_rooms") val activeRooms: ActiveRooms? = null,
     val delivery: Delivery? = null,
+    @SerialName("user_export") val userExport: UserExport? = null,
+    val erasure: Erasure? = null,
+    val usage: Usage? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
@@ -5286,7 +5330,7 @@ data class ServerFrame(
         live, dropped, devices, profile, onlineTimes, found, notices, proof, accounts, rooms, privacy, invitation,
         invitations, links, roomLog, logged, deviceAdded, reports, grown, piece, resolved, room, user, token,
         people, imported, exported, batches, keys, keyLog, reactions, threads, thread, push, null, null, null, null,
-        null, null, null, null, null, null, null, null, null, null, null, null)
+        null, null, null, null, null, null, null, null, null, null, null, null, null, null, null)
 
     fun copy(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
         session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
@@ -5307,7 +5351,57 @@ data class ServerFrame(
         rooms, privacy, invitation, invitations, links, roomLog, logged, deviceAdded, reports, grown, piece,
         resolved, room, user, token, people, imported, exported, batches, keys, keyLog, reactions, threads, thread,
         push, vault, tenant, tenants, rights, words, cases, reportCase, can, tally, signal, scheduled,
-        scheduledPage, foundAll, unreadThreads, activeRooms, delivery)
+        scheduledPage, foundAll, unreadThreads, activeRooms, delivery, userExport, erasure, usage)
+
+    constructor(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
+        session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
+        members: MembersPage?, conversation: Conversation?, receipt: Receipt?, closing: Closing?, ping: JsonObject?,
+        pong: JsonObject?, versions: VersionsPage?, hidden: Hidden?, typing: Typing?, fileState: FileState?,
+        filePiece: FilePiece?, contact: Contact?, contacts: ContactsPage?, presence: Presence?,
+        presences: PresenceList?, presenceForgotten: JsonObject?, readers: ReadersPage?, live: Message?,
+        dropped: Dropped?, devices: DeviceList?, profile: Profile?, onlineTimes: OnlineTimes?, found: Found?,
+        notices: NoticesPage?, proof: Proof?, accounts: AccountsPage?, rooms: RoomsPage?, privacy: Privacy?,
+        invitation: Invitation?, invitations: InvitationsPage?, links: LinkList?, roomLog: RoomLogPage?,
+        logged: Message?, deviceAdded: Device?, reports: ReportList?, grown: Grown?, piece: Piece?,
+        resolved: Resolved?, room: Room?, user: User?, token: ShortToken?, people: PeoplePage?, imported: Imported?,
+        exported: Exported?, batches: BatchesPage?, keys: KeysPage?, keyLog: KeyLog?, reactions: ReactionsPage?,
+        threads: ThreadsPage?, thread: Thread?, push: PushState?, vault: Vault?, tenant: Tenant?,
+        tenants: TenantsPage?, rights: RightsSettings?, words: WordList?, cases: CasesPage?, reportCase: Case?,
+        can: CanChange?, tally: Tally?, signal: Signal?, scheduled: Scheduled?, scheduledPage: ScheduledPage?,
+        foundAll: FoundAll?, unreadThreads: UnreadThreadsPage?, activeRooms: ActiveRooms?,
+        delivery: Delivery?) : this(id, message, sent, done, error, welcome, session, conversations, history,
+        change, members, conversation, receipt, closing, ping, pong, versions, hidden, typing, fileState, filePiece,
+        contact, contacts, presence, presences, presenceForgotten, readers, live, dropped, devices, profile,
+        onlineTimes, found, notices, proof, accounts, rooms, privacy, invitation, invitations, links, roomLog,
+        logged, deviceAdded, reports, grown, piece, resolved, room, user, token, people, imported, exported,
+        batches, keys, keyLog, reactions, threads, thread, push, vault, tenant, tenants, rights, words, cases,
+        reportCase, can, tally, signal, scheduled, scheduledPage, foundAll, unreadThreads, activeRooms, delivery,
+        null, null, null)
+
+    fun copy(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
+        session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
+        members: MembersPage?, conversation: Conversation?, receipt: Receipt?, closing: Closing?, ping: JsonObject?,
+        pong: JsonObject?, versions: VersionsPage?, hidden: Hidden?, typing: Typing?, fileState: FileState?,
+        filePiece: FilePiece?, contact: Contact?, contacts: ContactsPage?, presence: Presence?,
+        presences: PresenceList?, presenceForgotten: JsonObject?, readers: ReadersPage?, live: Message?,
+        dropped: Dropped?, devices: DeviceList?, profile: Profile?, onlineTimes: OnlineTimes?, found: Found?,
+        notices: NoticesPage?, proof: Proof?, accounts: AccountsPage?, rooms: RoomsPage?, privacy: Privacy?,
+        invitation: Invitation?, invitations: InvitationsPage?, links: LinkList?, roomLog: RoomLogPage?,
+        logged: Message?, deviceAdded: Device?, reports: ReportList?, grown: Grown?, piece: Piece?,
+        resolved: Resolved?, room: Room?, user: User?, token: ShortToken?, people: PeoplePage?, imported: Imported?,
+        exported: Exported?, batches: BatchesPage?, keys: KeysPage?, keyLog: KeyLog?, reactions: ReactionsPage?,
+        threads: ThreadsPage?, thread: Thread?, push: PushState?, vault: Vault?, tenant: Tenant?,
+        tenants: TenantsPage?, rights: RightsSettings?, words: WordList?, cases: CasesPage?, reportCase: Case?,
+        can: CanChange?, tally: Tally?, signal: Signal?, scheduled: Scheduled?, scheduledPage: ScheduledPage?,
+        foundAll: FoundAll?, unreadThreads: UnreadThreadsPage?, activeRooms: ActiveRooms?,
+        delivery: Delivery?): ServerFrame = copy(id, message, sent, done, error, welcome, session, conversations,
+        history, change, members, conversation, receipt, closing, ping, pong, versions, hidden, typing, fileState,
+        filePiece, contact, contacts, presence, presences, presenceForgotten, readers, live, dropped, devices,
+        profile, onlineTimes, found, notices, proof, accounts, rooms, privacy, invitation, invitations, links,
+        roomLog, logged, deviceAdded, reports, grown, piece, resolved, room, user, token, people, imported,
+        exported, batches, keys, keyLog, reactions, threads, thread, push, vault, tenant, tenants, rights, words,
+        cases, reportCase, can, tally, signal, scheduled, scheduledPage, foundAll, unreadThreads, activeRooms,
+        delivery, userExport, erasure, usage)
 }
 
 /** The device is now logged in. */
@@ -5491,14 +5585,20 @@ data class Tenant(
     @SerialName("deleted_users") val deletedUsers: Long? = null,
     /** When its scheduled deletion begins, in microseconds since 1970. */
     @SerialName("delete_at") val deleteAt: Long? = null,
+    /** The quota of users. Each quota is missing if there is none. */
+    @SerialName("max_users") val maxUsers: Long? = null,
+    @SerialName("max_file_bytes") val maxFileBytes: Long? = null,
+    @SerialName("max_messages_per_minute") val maxMessagesPerMinute: Long? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(tenant: String, created: Long, state: String, deletedConversations: Long?,
-        deletedUsers: Long?) : this(tenant, created, state, deletedConversations, deletedUsers, null)
+        deletedUsers: Long?) : this(tenant, created, state, deletedConversations, deletedUsers, null, null, null,
+        null)
 
     fun copy(tenant: String, created: Long, state: String, deletedConversations: Long?,
-        deletedUsers: Long?): Tenant = copy(tenant, created, state, deletedConversations, deletedUsers, deleteAt)
+        deletedUsers: Long?): Tenant = copy(tenant, created, state, deletedConversations, deletedUsers, deleteAt,
+        maxUsers, maxFileBytes, maxMessagesPerMinute)
 }
 
 /** The tenant that an event is about. */
@@ -5793,6 +5893,44 @@ data class Upload(
     val size: Long,
 )
 
+/** A tenant's usage in one month. */
+@Serializable
+data class Usage(
+    val tenant: String,
+    val month: String,
+    /** The number of users at its end. */
+    val users: Long,
+    /** The number of users who were active from the beginning of the month to its end. */
+    @SerialName("active_users") val activeUsers: Long,
+    /** The number of messages that were sent in it. */
+    val messages: Long,
+    /** The size of all messages and files at its end. */
+    @SerialName("stored_bytes") val storedBytes: Long,
+    /** The share of files in that size. */
+    @SerialName("file_bytes") val fileBytes: Long,
+    /** The days of the month up to today, oldest first. */
+    val days: List<UsageDay>,
+    /** Users and files from before release 0.5.0 are still being counted, so ask again later. */
+    val counting: Boolean? = null,
+)
+
+/** A tenant's usage on one day. */
+@Serializable
+data class UsageDay(
+    /** A date in UTC, such as 2027-01-03. */
+    val day: String,
+    /** The number of users at its end. */
+    val users: Long,
+    /** The number of users who were active from the beginning of the month to its end. */
+    @SerialName("active_users") val activeUsers: Long,
+    /** The number of messages that were sent in it. */
+    val messages: Long,
+    /** The size of all messages and files at its end. */
+    @SerialName("stored_bytes") val storedBytes: Long,
+    /** The share of files in that size. */
+    @SerialName("file_bytes") val fileBytes: Long,
+)
+
 /** An account, as the backend that manages it sees it. */
 @Serializable
 data class User(
@@ -5880,6 +6018,20 @@ data class UserDeletedEvent(
     override val type: String,
     val data: DeletionData,
 ) : WebhookEvent
+
+/** One page of all that is stored about a user. It may be empty although more pages follow. */
+@Serializable
+data class UserExport(
+    /** Records of one conversation, oldest first. In Cap'n Proto each is a framed ServerFrame. */
+    val messages: List<Message>,
+    /**
+     * An object with some of `account`, `online_sessions`, `invitations`, `reports`, `contacts`, `files`,
+     * `conversation` and `decisions`.
+     */
+    val data: JsonObject? = null,
+    /** The `page` of the next request. It is missing on the last page. */
+    val next: String? = null,
+)
 
 /** The public keys of one user. */
 @Serializable
@@ -5982,6 +6134,22 @@ data class VoteBody(
      * an empty list takes that back.
      */
     var options: List<Long>,
+)
+
+/** A vote in the poll with this seq. */
+@Serializable
+data class VoteData(
+    /** The name of the user. */
+    val user: String,
+    val conversation: String,
+    val seq: Long,
+    /** The profiles of the users whom the event is about. Only a webhook with `people` gets them. */
+    val people: List<Profile>? = null,
+    /** The tenant to which the user belongs, if any. */
+    val tenant: String? = null,
+    /** The indexes of the chosen options; empty for a withdrawal. It is missing without content. */
+    val options: List<Long>? = null,
+    val room: RoomContext? = null,
 )
 
 /** The nodes that serve a user on the shortest path. */
@@ -6188,6 +6356,7 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
         "timer.unread",
         "timer.refused",
         "deployment.restored",
+        "poll.voted",
     )
 
     override fun selectDeserializer(element: JsonElement): DeserializationStrategy<WebhookEvent> =
@@ -6229,6 +6398,7 @@ internal object WebhookEventSerializer : JsonContentPolymorphicSerializer<Webhoo
             "timer.unread" -> TimerUnreadEvent.serializer()
             "timer.refused" -> TimerRefusedEvent.serializer()
             "deployment.restored" -> DeploymentRestoredEvent.serializer()
+            "poll.voted" -> PollVotedEvent.serializer()
             else -> UnknownWebhookEvent.serializer()
         }
 }

@@ -33,6 +33,7 @@ import parley.chat.model.Delivery
 import parley.chat.model.DeviceList
 import parley.chat.model.EditMessageBody
 import parley.chat.model.EnterByLinkBody
+import parley.chat.model.Erasure
 import parley.chat.model.Exported
 import parley.chat.model.FileState
 import parley.chat.model.Found
@@ -59,6 +60,7 @@ import parley.chat.model.Profile
 import parley.chat.model.PullFeedBody
 import parley.chat.model.PulledFeed
 import parley.chat.model.PushState
+import parley.chat.model.PutQuotasBody
 import parley.chat.model.PutRightsProfileBody
 import parley.chat.model.PutRoomBody
 import parley.chat.model.PutRoomTypeBody
@@ -99,7 +101,9 @@ import parley.chat.model.Thread
 import parley.chat.model.ThreadsPage
 import parley.chat.model.UnreadThreadsPage
 import parley.chat.model.Upload
+import parley.chat.model.Usage
 import parley.chat.model.User
+import parley.chat.model.UserExport
 import parley.chat.model.VersionsPage
 import parley.chat.model.VoteBody
 import parley.chat.model.Way
@@ -1200,6 +1204,25 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Conversation> = eagerly { changeConversation(conversation, body) }
 
     /**
+     * Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
+     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
+     * write key:KEY or id:ID.
+     */
+    @JvmSynthetic
+    suspend fun deleteConversation(
+        conversation: String,
+    ): Change? = http.call(
+        "DELETE",
+        "/v1/conversations/{conversation}",
+        path = mapOf("conversation" to conversation),
+    ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
+
+    /** Deletes a room or a direct chat permanently, and answers 202 if that takes longer. */
+    fun deleteConversationAsync(
+        conversation: String,
+    ): CompletableFuture<Change?> = eagerly { deleteConversation(conversation) }
+
+    /**
      * Makes new messages disappear after a time; in a direct chat, only your own.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
@@ -2127,6 +2150,65 @@ abstract class Routes internal constructor(
     ): CompletableFuture<SettledFeed> = eagerly { settleFeed(feed, body) }
 
     /**
+     * Reads one page of all that is stored about a user.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     */
+    @JvmSynthetic
+    suspend fun exportUser(
+        name: String,
+        page: String? = null,
+    ): UserExport = http.call(
+        "GET",
+        "/v1/users/{name}/export",
+        path = mapOf("name" to name),
+        query = mapOf("page" to page),
+    ).let { parse(UserExport.serializer(), it) }
+
+    /** Reads one page of all that is stored about a user. */
+    @JvmOverloads
+    fun exportUserAsync(
+        name: String,
+        page: String? = null,
+    ): CompletableFuture<UserExport> = eagerly { exportUser(name, page) }
+
+    /**
+     * Closes an account, and begins to erase its data from the disks of all nodes.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     */
+    @JvmSynthetic
+    suspend fun eraseUser(
+        name: String,
+    ): Erasure = http.call(
+        "POST",
+        "/v1/users/{name}/erasure",
+        path = mapOf("name" to name),
+    ).let { parse(Erasure.serializer(), it) }
+
+    /** Closes an account, and begins to erase its data from the disks of all nodes. */
+    fun eraseUserAsync(
+        name: String,
+    ): CompletableFuture<Erasure> = eagerly { eraseUser(name) }
+
+    /**
+     * Tells whether a user's data is gone from the disks of all nodes.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     */
+    @JvmSynthetic
+    suspend fun getErasure(
+        name: String,
+    ): Erasure = http.call(
+        "GET",
+        "/v1/users/{name}/erasure",
+        path = mapOf("name" to name),
+    ).let { parse(Erasure.serializer(), it) }
+
+    /** Tells whether a user's data is gone from the disks of all nodes. */
+    fun getErasureAsync(
+        name: String,
+    ): CompletableFuture<Erasure> = eagerly { getErasure(name) }
+
+    /**
      * Sends a message to every account.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
@@ -2637,6 +2719,50 @@ abstract class Routes internal constructor(
     fun deleteTenantAsync(
         tenant: String,
     ): CompletableFuture<Tenant> = eagerly { deleteTenant(tenant) }
+
+    /**
+     * Replaces the quotas of a tenant.
+     * @param tenant The name of the tenant.
+     */
+    @JvmSynthetic
+    suspend fun putQuotas(
+        tenant: String,
+        body: PutQuotasBody,
+    ): Tenant = http.call(
+        "PUT",
+        "/v1/tenants/{tenant}/quotas",
+        path = mapOf("tenant" to tenant),
+        body = jsonBody(PutQuotasBody.serializer(), body),
+    ).let { parse(Tenant.serializer(), it) }
+
+    /** Replaces the quotas of a tenant. */
+    fun putQuotasAsync(
+        tenant: String,
+        body: PutQuotasBody,
+    ): CompletableFuture<Tenant> = eagerly { putQuotas(tenant, body) }
+
+    /**
+     * Shows a tenant's users, active users, messages and stored bytes in a month, by day.
+     * @param tenant The name of the tenant.
+     * @param month A month in UTC, such as 2027-01. By default it is the current one.
+     */
+    @JvmSynthetic
+    suspend fun getUsage(
+        tenant: String,
+        month: String? = null,
+    ): Usage = http.call(
+        "GET",
+        "/v1/tenants/{tenant}/usage",
+        path = mapOf("tenant" to tenant),
+        query = mapOf("month" to month),
+    ).let { parse(Usage.serializer(), it) }
+
+    /** Shows a tenant's users, active users, messages and stored bytes in a month, by day. */
+    @JvmOverloads
+    fun getUsageAsync(
+        tenant: String,
+        month: String? = null,
+    ): CompletableFuture<Usage> = eagerly { getUsage(tenant, month) }
 
     /**
      * Lists all tenants.
