@@ -201,7 +201,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(108)) {
+    switch (below(114)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -485,6 +485,18 @@ struct babbler : client_fixture {
         return wire::query_rooms{{one_of(texts)}, {}, name()};
       case 107:
         return wire::ask_delivery{conversation(), number(), name()};
+      case 108:
+        return wire::delete_conversation{conversation()};
+      case 109:
+        return wire::export_user{name(), one_of(texts)};
+      case 110:
+        return wire::erase_account{name()};
+      case 111:
+        return wire::get_erasure{{name()}};
+      case 112:
+        return wire::get_usage{one_of(texts), one_of(texts)};
+      case 113:
+        return wire::put_quotas{one_of(texts), {number(), number()}};
       case 89:
         return wire::change_members{.room = conversation(),
                                     .members = some_names(),

@@ -278,6 +278,12 @@ const std::vector<probe> probes{
   plain(wire::read_all{}),
   plain(wire::query_rooms{{"open"}}),
   {[](auto at) { return wire::ask_delivery{at.room, 1, "kit"}; }},
+  {[](auto at) { return wire::delete_conversation{at.room}; }},
+  plain(wire::export_user{"kit"}),
+  plain(wire::erase_account{"kit"}),
+  plain(wire::get_erasure{{"kit"}}),
+  plain(wire::get_usage{"school"}),
+  plain(wire::put_quotas{"school"}),
   {[](auto at) { return wire::add_outsiders{at.room, {"eve"}}; }},
   {[](auto at) { return wire::set_roster{at.room, "room"}; }},
 };

@@ -28,6 +28,7 @@ BOOST_AUTO_TEST_CASE(a_pattern_names_one_type_a_family_or_all) {
              == set_of(event_type::reaction_added, event_type::reaction_removed));
   BOOST_TEST(events_named("*") == set_of(event_type::message_created, event_type::timer_refused));
   BOOST_TEST(events_named("deployment.*") == set_of(event_type::deployment_restored));
+  BOOST_TEST(events_named("poll.*") == set_of(event_type::poll_voted));
   for (auto wrong : {"", "message", "message.", "mess*", "nothing.*"})
     BOOST_TEST(events_named(wrong) == 0u);
 }

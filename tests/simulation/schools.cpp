@@ -4,16 +4,6 @@
 
 namespace parley::simulation {
 
-namespace {
-
-wire::client_body vendor_in(std::string_view tenant) {
-  wire::quiet_login result{{"vendor", {}, "key"}};
-  result.tenant = tenant;
-  return result;
-}
-
-} // namespace
-
 std::vector<record::account> schools::accounts() {
   record::account service{"vendor", record::role::service, {}, {}, 1};
   service.keys.push_back({"key", hash_token("key"), scope::all - scope::webhooks, 1});
@@ -35,27 +25,8 @@ void schools::note(user_id x) {
   ids_.emplace(bytes.id(x).bytes());
 }
 
-void schools::add(std::function<patient_client&()> by, std::function<wire::client_body()> make,
-                  patient_client::heard then) {
-  auto take = [this, then = std::move(then)](const wire::server_body& said) {
-    if (auto refused = std::get_if<wire::error>(&said); refused && refused->code != ec::unchanged)
-      why_ += "a school's request is refused: " + std::string{refused->text} + "\n";
-    else
-      then(said);
-    return true;
-  };
-  steps_.push_back({std::move(by), std::move(make), take});
-}
-
 void schools::look_after() {
-  if (!is_asking_ && !steps_.empty() && why_.empty()) {
-    is_asking_ = true;
-    steps_.front().by().ask(steps_.front().make(), [this](const wire::server_body& said) {
-      if (steps_.front().take(said))
-        steps_.pop_front();
-      is_asking_ = false;
-    });
-  }
+  script_.advance();
   vendor_.look_after();
   for (auto x : {&gone_, &kept_}) {
     x->backend.look_after();
@@ -70,9 +41,9 @@ void schools::fill(school& x) {
   auto pupil = [&x]() -> patient_client& { return x.pupils.front(); };
   auto is_noted = &x == &gone_;
   for (auto id : {"1", "2"}) {
-    add(backend,
-        [id] { return wire::put_user{{}, id, {"A Pupil"}, false, {.display_name = true}}; });
-    add(
+    script_.add(
+      backend, [id] { return wire::put_user{{}, id, {"A Pupil"}, false, {.display_name = true}}; });
+    script_.add(
       backend, [id] { return wire::import_account{{}, false, id}; },
       [this, &x, is_noted](const wire::server_body& said) {
         auto& device = std::get<wire::session>(said);
@@ -82,8 +53,8 @@ void schools::fill(school& x) {
           note(device.user);
       });
   }
-  add(backend, [] { return wire::put_words{{wire::word_action::flag}, "words"}; });
-  add(
+  script_.add(backend, [] { return wire::put_words{{wire::word_action::flag}, "words"}; });
+  script_.add(
     backend,
     [&x] {
       return wire::create_room{
@@ -94,16 +65,17 @@ void schools::fill(school& x) {
       if (is_noted)
         note(same_bits<user_id>(x.room));
     });
-  add(backend, [&x] { return wire::add_outsiders{x.room, {"helpdesk"}}; });
-  add(pupil, [&x] { return wire::send{{}, x.users[1], 1, 0, {{}, x.name}}; });
-  add(pupil,
-      [&x] { return wire::change_contact{x.users[1], wire::contact_change::request, x.name}; });
-  add(pupil, [&x] { return wire::report{.user = x.users[1], .text = x.name}; });
-  add(backend, [&x] { return wire::set_disappearing{x.room, {}, 86'400}; });
-  add(
+  script_.add(backend, [&x] { return wire::add_outsiders{x.room, {"helpdesk"}}; });
+  script_.add(pupil, [&x] { return wire::send{{}, x.users[1], 1, 0, {{}, x.name}}; });
+  script_.add(pupil, [&x] {
+    return wire::change_contact{x.users[1], wire::contact_change::request, x.name};
+  });
+  script_.add(pupil, [&x] { return wire::report{.user = x.users[1], .text = x.name}; });
+  script_.add(backend, [&x] { return wire::set_disappearing{x.room, {}, 86'400}; });
+  script_.add(
     pupil, [&x] { return wire::send{x.room, {}, 1, 0, {{}, "words"}}; },
     [&x](const wire::server_body& said) { x.last = std::get<wire::sent>(said).seq; });
-  add(pupil, [&x] {
+  script_.add(pupil, [&x] {
     return wire::revise{
       x.room, 2, 0, {.target = x.last, .kind = wire::revision_kind::react, .reaction = "+1"}};
   });
@@ -119,15 +91,16 @@ void schools::keep_writing(patient_client& pupil) {
 
 void schools::plan_deletion() {
   auto vendor = [this]() -> patient_client& { return vendor_; };
-  add(vendor, [this] {
+  script_.add(vendor, [this] {
     keep_writing(gone_.pupils.back());
     return wire::put_tenant{gone_.name};
   });
   // A repeat may come after the end.
-  steps_.push_back(
-    {vendor, [this] { return wire::delete_tenant{{gone_.name}}; }, [](auto&) { return true; }});
-  steps_.push_back({vendor, [this] { return wire::get_tenant{gone_.name}; },
-                    [](auto& said) { return std::holds_alternative<wire::error>(said); }});
+  script_.repeat(
+    vendor, [this] { return wire::delete_tenant{{gone_.name}}; }, [](auto&) { return true; });
+  script_.repeat(
+    vendor, [this] { return wire::get_tenant{gone_.name}; },
+    [](auto& said) { return std::holds_alternative<wire::error>(said); });
 }
 
 std::string schools::traces_in(const store& disk) const {
@@ -147,30 +120,28 @@ std::string schools::traces_in(const store& disk) const {
 }
 
 void schools::look_back() {
-  auto expect = [this](bool holds, const char* what) {
-    why_ += holds ? "" : std::string{what} + "\n";
-  };
+  auto expect = [this](bool holds, const char* what) { script_.expect(holds, what); };
   auto backend = [](school& x) { return [&x]() -> patient_client& { return x.backend; }; };
-  add(
+  script_.add(
     backend(kept_), [this] { return wire::list_members{kept_.room, {}}; },
     [expect](auto& said) {
       expect(std::get<wire::members_page>(said).total == 3, "the other tenant has lost a member");
     });
-  add(
+  script_.add(
     backend(kept_), [] { return wire::find_cases{}; },
     [expect](auto& said) {
       expect(std::get<wire::cases_page>(said).cases.size() == 2,
              "the other tenant has not its two cases");
     });
-  add(
+  script_.add(
     backend(kept_), [] { return wire::list_accounts{}; },
     [expect](auto& said) {
       expect(std::get<wire::accounts_page>(said).accounts.size() == 2,
              "the other tenant has not its two users");
     });
-  add(backend(gone_),
-      [] { return wire::create_room{.title = "again", .members{}, .key = "class"}; });
-  add(
+  script_.add(backend(gone_),
+              [] { return wire::create_room{.title = "again", .members{}, .key = "class"}; });
+  script_.add(
     backend(gone_), [this] { return wire::read_history{gone_.room}; },
     [expect](auto& said) {
       expect(std::get<wire::history_page>(said).head == 1,

@@ -2,10 +2,9 @@
 
 #include "persistence/store.hpp"
 #include "schema/record.hpp"
-#include "tests/simulation/patient_client.hpp"
+#include "tests/simulation/request_script.hpp"
 #include "tests/simulation/scene.hpp"
 
-#include <deque>
 #include <list>
 #include <set>
 #include <string>
@@ -29,7 +28,7 @@ public:
   void look_after();
 
   bool is_done() const noexcept {
-    return steps_.empty() && !is_asking_;
+    return script_.is_done();
   }
 
   /// When the deletion has ended and the outboxes are empty.
@@ -39,7 +38,7 @@ public:
   void look_back();
 
   std::string broken_promises() const {
-    return why_ + (is_done() ? "" : "the schools never get their answers\n");
+    return script_.failures();
   }
 
 private:
@@ -52,15 +51,6 @@ private:
     seq_t last = 0;
   };
 
-  struct step {
-    std::function<patient_client&()> by;
-    std::function<wire::client_body()> make;
-    std::function<bool(const wire::server_body&)> take; ///< Returns false to ask again.
-  };
-
-  void add(
-    std::function<patient_client&()> by, std::function<wire::client_body()> make,
-    patient_client::heard then = [](const wire::server_body&) {});
   void fill(school& x);
   void plan_deletion();
   void keep_writing(patient_client& pupil);
@@ -70,11 +60,9 @@ private:
   patient_client vendor_;
   school gone_;
   school kept_;
-  std::deque<step> steps_;
-  bool is_asking_ = false;
+  request_script script_;
   uint64_t counter_ = 10;
   std::set<std::string> ids_; ///< Of what is deleted, as keys have them.
-  std::string why_;
 };
 
 } // namespace parley::simulation

@@ -339,6 +339,14 @@ export const samples: Record<string, Make> = {
     ({ notices: [{ time: 1, user_id: userId("sam"), conversation: (await s.shared()).room, seq: 1 }] }),
   "query_rooms": fixed({ tags: ["a"] }),
   "delivery": plus(message(), peer()),
+  "export_user": peer(),
+  "erase_user": newUser(),
+  "get_erasure": async s => {
+    const { name } = await s.newUser();
+    await s.manage("erase_user", { name });
+    return { name };
+  },
+  "delete_conversation": s => s.newRoom(conversation => ({ conversation })),
   "export_page": conversation(),
   "import_batch": batch(),
   "import_batch outsiders": inTenant(batch({ outsiders: ["sam"], members: [{ user: "sam" }] })),
@@ -359,6 +367,8 @@ export const samples: Record<string, Make> = {
 
   "put_tenant": () => ({ tenant: unique("west") }),
   "get_tenant": inTenant(s => s.owner().then(() => ({ tenant: s.tenant }))),
+  "usage": newTenant,
+  "put_quotas": plus(newTenant, fixed({ max_users: 5 })),
   "delete_tenant": newTenant,
   "put_room_type": fixed({ type: "spare" }),
   "delete_room_type": existing("put_room_type", "type"),

@@ -100,11 +100,15 @@ OF_SHARDS = {
     "W conversation": Kind(OWN, BLANK),
     "V user webhook time": Kind(OWN, GONE),
     "F source webhook number": Kind(OWN, GONE, untried="it needs a receiver that refuses"),
+    "7 tag part rest": Kind(OWN, GONE),
+    "8 period tag": Kind(OWN, GONE),
+    "9 owner": Kind(OWN, GONE, untried="it is only ever deleted"),
 }
 
 # These are all Kind(OWN, BLANK). The entries of Raft's log lose their words when it is cut.
 OF_RAFT = {"h", "l index", "s", "i", "x"}
-OF_NODES = {"f", "a", "n", "c", "r", "b", "w", "m", "p", "d", "e", "t", "o"}
+OF_NODES = {"f", "a", "n", "c", "r", "b", "w", "m", "p", "d", "e", "t", "o",
+            "z reach owner number"}
 
 # The fields of record.capnp that a move keeps, perhaps by other means, and those that it leaves.
 FIELDS = {
@@ -113,7 +117,7 @@ FIELDS = {
         "rights",
         "role passwordHash devices created visibility lastSeen sessions keys closed write add "
         "mention noReceipts registered reachedOn reached tokenKey hasPush keysVersion listLog "
-        "renewedToken earlierTokens listIndex"),
+        "renewedToken earlierTokens listIndex metered activeUntil erasure"),
     "Conversation": (
         "kind title open created access quiet dissolved announcement keep orphaned inviters slow "
         "newcomers managed sharedFrom key data tags directory sealable pins membersMentionAll "
@@ -121,7 +125,7 @@ FIELDS = {
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
         "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom "
-        "recent"),
+        "recent meteredFrom deletion"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",

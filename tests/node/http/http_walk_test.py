@@ -37,7 +37,8 @@ class Walk(unittest.TestCase):
         paths = self.go("", "GET /v1/openapi.json")["paths"]
         for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
                      self.links, self.threads, self.pushes, self.backends, self.apps, self.imports,
-                     self.feeds, self.tenants, self.cases, self.additions, self.stops, self.ends):
+                     self.feeds, self.tenants, self.cases, self.additions, self.lifecycle,
+                     self.stops, self.ends):
             part()
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
@@ -237,6 +238,8 @@ class Walk(unittest.TestCase):
         self.go(self.key, "PUT /v1/tenants/{tenant}", {}, tenant="north")
         north = self.go(self.key, "GET /v1/tenants")["tenants"][0]["tenant"]
         self.go(self.key, "GET /v1/tenants/{tenant}", tenant=north)
+        self.go(self.key, "PUT /v1/tenants/{tenant}/quotas", {"max_users": 9}, tenant=north)
+        self.go(self.key, "GET /v1/tenants/{tenant}/usage", tenant=north)
         self.go(self.key, "PUT /v1/room-types/{type}", {"roles": []}, type="class")
         self.go(self.key, "PUT /v1/rights-profiles/{profile}", {"deny": ["block"]}, profile="pupil")
         self.go(self.key, "GET /v1/rights")
@@ -253,6 +256,15 @@ class Walk(unittest.TestCase):
         self.go(self.key, "DELETE /v1/room-types/{type}", type="class")
         self.go(self.key, "DELETE /v1/rights-profiles/{profile}", profile="pupil")
         self.go(self.key, "DELETE /v1/tenants/{tenant}", tenant=north)
+
+    def lifecycle(self) -> None:
+        sent = self.go(self.node.account("gone"), f"POST {MESSAGES}", {"text": "bye"},
+                       conversation="@bob")
+        self.go(self.key, "GET /v1/users/{name}/export", name="@gone")
+        self.go(self.key, "DELETE /v1/conversations/{conversation}",
+                conversation=sent["conversation"])
+        for method in "POST", "GET":
+            self.go(self.key, f"{method} /v1/users/{{name}}/erasure", name="@gone")
 
     def cases(self) -> None:
         sent = self.go(self.ada, f"POST {MESSAGES}", {"text": "rude"}, conversation="@bob")

@@ -190,9 +190,26 @@ class EveryType(Town):
             got.next_of_type("room.dissolved")
         self.lose_a_message()
         for got in receivers:
-            for kind in sorted(set(EVENT_TYPES) - {"deployment.restored"}):  # See takeover_test.
+            for kind in sorted(set(EVENT_TYPES) - {"deployment.restored", "poll.voted"}):
                 with self.subTest(kind):
                     got.next_of_type(kind)
+
+    def test_votes_reach_only_the_webhooks_that_name_them(self) -> None:
+        everything = self.hook()
+        named, bare = (self.hook("--events", "poll.voted", *x) for x in ([], ["--no-content"]))
+        sent = self.does(self.ada, "POST", "conversations/@bob/messages",
+                         {"text": "lunch?", "poll": {"options": ["yes", "no"]}})
+        for options in [1], [1], []:
+            self.does(self.bob, "PUT",
+                      f"conversations/{sent['conversation']}/messages/{sent['seq']}/vote",
+                      {"options": options})
+        wait_for(lambda: len(named.of_type("poll.voted")) >= 2)
+        self.assertEqual([(x["user"], x["seq"], x["options"]) for x in named.of_type("poll.voted")],
+                         [("bob", sent["seq"], [1]), ("bob", sent["seq"], [])])
+        self.assertNotIn("options", bare.next_of_type("poll.voted"))
+        self.send("last", "@bob")
+        everything.texts_up_to("last")
+        self.assertEqual(everything.of_type("poll.voted"), [])
 
     def change_a_room(self) -> None:
         eve, kit, zoe = map(self.node.account, ("eve", "kit", "zoe"))

@@ -1,33 +1,16 @@
 #!/usr/bin/env python3
 """A scheduled deletion suspends a tenant, can be cancelled, and begins at its time."""
-import glob
-import os
 import time
 import unittest
-import unittest.mock
 
-from app_backend import add_key
-from http_node import Node
-from tenant_backend import ALL_SCOPES, Key, Tenants
+from own_node import OwnNode
 
 DAY = 86400
 
 
-class ScheduledDeletion(Tenants):
-    def setUp(self):
-        self.node = self.enterContext(Node("--sealed", "--user-rate", "0"))
-        self.key = Key(add_key(self.node, *ALL_SCOPES))
-
+class ScheduledDeletion(OwnNode):
     def put(self, key, **fields):
         return self.does(self.key, f"PUT tenants/{key.tenant}", fields)
-
-    def restart_days_later(self, days):
-        library, = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
-        self.node.kill()
-        with unittest.mock.patch.dict(  # jemalloc would ask for the time too early.
-                os.environ, LD_PRELOAD=f"{library}:libtcmalloc_minimal.so.4", FAKETIME=f"+{days}d",
-                FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0"):
-            self.node.start()
 
     def test_only_the_deletion_that_is_due_and_not_cancelled_begins(self):
         due, later, cancelled = (self.tenant() for _ in range(3))
@@ -44,7 +27,7 @@ class ScheduledDeletion(Tenants):
             self.refused("malformed", self.key, f"PUT tenants/{later.tenant}",
                          {"delete_after_days": days})
 
-        self.restart_days_later(3)
+        self.restart_at("+3d")
         self.wait_until_deleted(due.tenant)
         self.refused("wrong_credentials", users[0].token, "GET me")
         self.refused("locked", users[1].token, "GET me")

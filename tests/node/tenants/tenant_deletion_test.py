@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """A deleted tenant leaves only a tombstone without its name, and takes nothing else with it."""
-import contextlib
 import json
 import os
 import pathlib
@@ -8,9 +7,8 @@ import subprocess
 import unittest
 from typing import Any
 
-from app_backend import add_key
-from http_node import BIN, Node
-from tenant_backend import ALL_SCOPES, Key, Tenants
+from http_node import BIN
+from own_node import OwnNode, files_with
 from webhook_receiver import wait_for
 
 
@@ -18,12 +16,11 @@ def with_tombstone(rows: dict[str, int]) -> dict[str, int]:
     return {**rows, "C": rows.get("C", 0) + 1}
 
 
-class Deletion(Tenants):
+class Deletion(OwnNode):
     maxDiff = None
 
     def setUp(self) -> None:
-        self.node = self.enterContext(Node("--search", "--sealed", "--notices", "--user-rate", "0"))
-        self.key = Key(add_key(self.node, *ALL_SCOPES))
+        super().setUp()
         self.data = pathlib.Path(self.node.place.name, "data")
         self.doomed = self.tenant()
         self.path = f"tenants/{self.doomed.tenant}"
@@ -47,15 +44,6 @@ class Deletion(Tenants):
             found = self.rows()
             return found if found.keys().isdisjoint("oTY") else {}
         return wait_for(look, backs_off=True)
-
-    def files_with(self, word: str) -> list[str]:
-        """A key in a table leaves out the bytes that it shares with the key before it."""
-        result = []
-        for path in self.data.rglob("*"):
-            with contextlib.suppress(FileNotFoundError, IsADirectoryError):
-                if word[2:-1].encode() in path.read_bytes():
-                    result.append(str(path.relative_to(self.data)))
-        return result
 
     def test_nothing_is_left_of_a_tenant_and_all_of_another(self) -> None:
         other = self.school(self.tenant())
@@ -87,12 +75,13 @@ class Deletion(Tenants):
 
         self.node.options += ("--file-grace", "1")
         self.rows()
-        wait_for(lambda: not [x for x in self.files_with(school.word) if x.startswith("files")])
+        wait_for(lambda: not [x for x in files_with(self.node, school.word)
+                              if x.startswith("files")])
         self.assertEqual(self.rows_at_rest(), with_tombstone(rows))
         self.assert_state(other, state)
-        self.assertTrue(self.files_with(school.word))
-        self.node.ctl("--timeout", "60", "erase", "user", self.user().name, "--yes")  # It compacts.
-        self.assertEqual(self.files_with(school.word), [])
+        self.assertTrue(files_with(self.node, school.word))
+        self.purge()
+        self.assertEqual(files_with(self.node, school.word), [])
 
     def test_a_deletion_goes_on_after_kills_and_frees_ids_and_keys(self) -> None:
         sam = self.user_in(self.key)

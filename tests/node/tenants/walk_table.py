@@ -90,7 +90,9 @@ NAMING_ROUTES: list[Sample] = [
           f"DELETE {MESSAGE}/reactions?reaction=x", "POST conversations/$chat/typing",
           "GET rooms/$room", "GET rooms/$room/pins", "GET rooms/$room/members",
           "GET rooms/$room/log", "GET rooms/$room/links", f"PUT rooms/$room/pins/{SEQ}",
-          f"DELETE rooms/$room/pins/{SEQ}", "GET tenants/$tenant"),
+          f"DELETE rooms/$room/pins/{SEQ}", "GET tenants/$tenant", "GET users/$at/export",
+          "GET tenants/$tenant/usage"),
+    ("PUT tenants/$tenant/quotas", {"max_users": 1000}),
     *same("POST sessions", *LOGINS),
     *same("POST reports", *REPORTS),
     *same("POST conversations/$chat/messages", TEXT),
@@ -148,7 +150,8 @@ NAMING_ROUTES: list[Sample] = [
     *bare("DELETE rooms/$room/links/$link", "DELETE rooms/$own/links/$link",
           f"DELETE {MESSAGE}?for=me", f"DELETE {MESSAGE}", "PUT rooms/$room/members/me",
           "DELETE rooms/$room/members/me", "DELETE rooms/$room", "DELETE devices/$device",
-          "DELETE users/$at", "DELETE tenants/$tenant"),
+          "DELETE conversations/$chat", "DELETE users/$at", "POST users/$at/erasure",
+          "GET users/$at/erasure", "DELETE tenants/$tenant"),
     ("PUT tenants/$tenant", {"suspended": True}),
 ]
 
@@ -218,7 +221,10 @@ NAMING_REQUESTS: list[Sample] = [
     in_chat("revise", target=SEQ, change="recall"),
     in_room("join"), in_room("leave"), in_room("change_room", dissolve=True),
     ("revoke", {"devices": ["$device"]}),
-    ("close_account", {"name": "$user"}),
+    in_chat("delete_conversation"),
+    *[(x, {"name": "$user"})
+      for x in ("export_user", "close_account", "erase_user", "get_erasure")],
+    ("usage", {"tenant": "$tenant"}), ("put_quotas", {"tenant": "$tenant", "max_users": 1000}),
     ("delete_tenant", {"tenant": "$tenant"}),
     ("put_tenant", {"tenant": "$tenant", "suspended": True}),
 ]
@@ -275,7 +281,7 @@ NAMELESS_REQUESTS: list[Sample] = [
 # These concern all tenants, so an unbound key may see a difference. No other asker may.
 OF_ALL_TENANTS = {"putTenant", "getTenant", "deleteTenant", "pullFeed", "settleFeed", "listNotices",
                   "confirmNotices", "put_tenant", "get_tenant", "delete_tenant", "pull", "settle",
-                  "notices", "confirm_notices"}
+                  "notices", "confirm_notices", "getUsage", "putQuotas", "usage", "put_quotas"}
 
 # These answer a school's own backend and users alike, whether the thing exists or not.
 ALWAYS_ALIKE = {"findNodes", "logIn", "changeOwnProfile", "settleFeed", "confirmNotices",

@@ -221,6 +221,7 @@ BOOST_AUTO_TEST_CASE(a_purge_leaves_erased_text_in_no_file) {
   effect erased;
   for (seq_t seq = 1; seq <= 100; ++seq)
     erased.put(message(seq), number(seq));
+  erased.erase(keys::purge_mark(conversation_in(3)));
   BOOST_REQUIRE(write(*rows, erased).ok());
   BOOST_TEST(read_file(segments().at(0)).find("a secret") != std::string::npos);
   status result;

@@ -330,6 +330,17 @@ async function additions(backend: Caller, ada: Caller, bob: Caller): Promise<voi
   await ada.ask("read_all", {});
 }
 
+async function lifecycle(backend: Caller): Promise<void> {
+  await backend.ask("put_quotas", { tenant: "desk", max_users: 5, max_file_bytes: 9, max_messages_per_minute: 7 });
+  await backend.ask("usage", { tenant: "desk", month: "2020-02" });
+  await backend.ask("put_user", { name: "gone" });
+  const { conversation } = await backend.ask("send", { to: "@gone", text: "bye" });
+  await backend.ask("export_user", { name: "gone" });
+  await backend.ask("delete_conversation", { conversation });
+  await backend.ask("erase_user", { name: "gone" });
+  await backend.askUntil("get_erasure", { name: "gone" }, /erased/);
+}
+
 async function mistakes(ada: Caller): Promise<void> {
   await ada.refused("toString", {});
   await ada.refused("send", { to: "bob", text: "x" }, ...each({ to: "@bob" }, {}, { text: 1 }, { text: "" },
@@ -437,6 +448,7 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   await feeds(node, backend, ada);
   await policy(backend, bob);
   await additions(backend, ada, bob);
+  await lifecycle(backend);
   await ada.ask("ping", {});
   await ada.ask("online_times", { name: "ada" });
   await (await greeted()).ask("login", { name: "ada", password, device: "phone", label: "B" });

@@ -1,0 +1,114 @@
+#!/usr/bin/env python3
+"""A backend deletes a room or a direct chat permanently."""
+import unittest
+
+from additions_backend import in_seconds
+from own_node import OwnNode, files_with
+from tenant_backend import random_word
+from webhook_receiver import wait_for
+
+
+class ConversationDeletion(OwnNode):
+    options = (*OwnNode.options, "--file-grace", "2")
+
+    def setUp(self):
+        super().setUp()
+        self.desk = self.tenant()
+        self.agent, self.customer = self.user_in(self.desk), self.user_in(self.desk)
+        self.word = random_word()
+
+    def delete(self, conversation):
+        wait_for(lambda: self.ask(self.desk, f"DELETE conversations/{conversation}").status == 204)
+
+    def fill(self, to):
+        """Returns the conversation and its last seq."""
+        token, word = self.customer.token, self.word
+        sent = self.does(token, f"POST conversations/{to}/messages",
+                         {"text": word, "data": {"a": word}}, Idempotency_Key="once")
+        chat, message = sent["conversation"], f"messages/{sent['seq']}"
+        self.does(token, f"PATCH conversations/{chat}/{message}", {"text": word * 2})
+        self.does(self.agent.token, f"PUT conversations/{chat}/{message}/reactions?reaction={word}")
+        self.send(self.agent.token, chat, word, thread=sent["seq"], mentions=[self.customer.name])
+        self.send(token, chat, word, poll={"options": [word, "no"]})
+        self.does(token, f"POST conversations/{chat}/scheduled",
+                  {"at": in_seconds(86400), "text": word})
+        return chat, self.send_file(token, chat, word.encode() * 9)
+
+    def assert_word_leaves_the_disk(self):
+        self.assertTrue(files_with(self.node, self.word))
+        self.assertTrue(self.restart().isdisjoint("erjqPN3"))
+        wait_for(lambda: not [x for x in files_with(self.node, self.word) if x.startswith("files")])
+        self.purge()
+        self.assertEqual(files_with(self.node, self.word), [])
+
+    def test_a_room_leaves_only_its_key(self):
+        kept = self.room_in(self.desk, self.agent, self.customer)
+        self.send(self.customer.token, kept, "another ticket")
+        former = self.user_in(self.desk)
+        room = self.room_in(self.desk, self.agent, self.customer, former, name="ticket",
+                            title=self.word, tags=[self.word], data={"a": self.word})
+        self.fill(room)
+        self.does(self.desk, f"DELETE rooms/{room}/members/{former.id}")
+
+        self.delete("key:ticket")
+        for user, left in (self.agent, {kept}), (self.customer, {kept}), (former, set()):
+            wait_for(lambda x=user, y=left: self.listed(x.token).keys() == y)
+            self.refused("unknown_conversation", user.token, f"GET conversations/{room}/messages")
+        self.refused("unknown_conversation", self.desk, f"GET conversations/{room}/messages")
+        self.assertEqual(self.does(self.agent.token, f"GET search?q={self.word}")["results"], [])
+        self.assertEqual([x["room"] for x in self.does(self.desk, "GET rooms")["rooms"]], [kept])
+        self.refused("dissolved", self.desk, "PUT rooms/key:ticket", {"title": "again"})
+        self.delete(room)
+        self.assertEqual(self.texts(self.agent.token, kept), ["another ticket"])
+        self.assertIn(f"conversation={room}", wait_for(lambda: self.audited("delete-conv"))[0])
+        self.assert_word_leaves_the_disk()
+
+    def test_a_direct_chat_continues_its_seqs(self):
+        chat, last = self.fill(f"@{self.agent.name}")
+        self.delete(chat)
+        for user in self.agent, self.customer:
+            wait_for(lambda x=user: not self.listed(x.token))
+        self.assert_word_leaves_the_disk()
+
+        self.assertGreater(self.send(self.agent.token, f"@{self.customer.name}", "again"), last)
+        for user in self.agent, self.customer:
+            wait_for(lambda x=user: chat in self.listed(x.token))
+            self.assertEqual(self.texts(user.token, chat), ["again"])
+        self.assertEqual(self.listed(self.customer.token)[chat]["unread"], 1)
+
+    def test_a_block_outlasts_the_chat(self):
+        chat, _ = self.fill(f"@{self.agent.name}")
+        self.does(self.agent.token, f"POST contacts/@{self.customer.name}/block")
+        self.delete(chat)
+        self.ask(self.customer.token, f"POST conversations/{chat}/messages", {"text": "x"})
+        self.restart()
+        self.assertEqual(self.listed(self.agent.token), {})
+
+    def test_a_deletion_goes_on_after_kills(self):
+        room = self.room_in(self.desk, self.agent, self.customer, title=self.word)
+        phone = self.stream(self.customer.token)
+        for first in range(1, 3000, 100):
+            phone.ask_all(*({"send": {"to": room, "counter": str(x), "text": self.word}}
+                            for x in range(first, first + 100)))
+        backend = self.stream(self.desk, "quiet_login")
+        backend.loop.run_until_complete(backend.socket.send(
+            f'{{"id": 9, "delete_conversation": {{"conversation": "{room}"}}}}'))
+        wait_for(lambda: self.ask(self.desk, f"GET conversations/{room}/messages").status == 404)
+        for _ in range(2):
+            self.node.kill()
+            self.node.start()
+        wait_for(lambda: not self.listed(self.agent.token))
+        self.delete(room)
+        self.assert_word_leaves_the_disk()
+
+    def test_only_a_backend_of_its_tenant_deletes(self):
+        room = self.room_in(self.desk, self.agent, self.customer)
+        self.send(self.customer.token, room, "stays")
+        self.refused("unknown_conversation", self.tenant(), f"DELETE conversations/{room}")
+        self.refused("unknown_conversation", self.key, f"DELETE conversations/{room}")
+        self.refused("forbidden", self.agent.token, f"DELETE conversations/{room}")
+        self.assertEqual(self.texts(self.agent.token, room), ["stays"])
+
+
+if __name__ == "__main__":
+    unittest.main()

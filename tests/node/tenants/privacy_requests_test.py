@@ -1,0 +1,134 @@
+#!/usr/bin/env python3
+"""A backend exports and erases one person."""
+import hashlib
+import json
+import unittest
+import urllib.parse
+
+from app_backend import ClusterApp, add_key
+from own_node import OwnNode, files_with
+from tenant_backend import ALL_SCOPES, Key, Tenants, random_word
+from webhook_receiver import wait_for
+
+
+def person_with(test: Tenants, key: Key, word: str):
+    """Returns a user who has the word in a profile, a room, a direct chat and files."""
+    ada = test.user_in(key, word, display_name=word, data={"a": word})
+    bob = test.user_in(key)
+    room = test.room_in(key, ada, bob)
+    test.send(bob.token, room, "stays")
+    for to in room, f"@{bob.name}":
+        test.send(ada.token, to, word * 200)
+        test.send_file(ada.token, to, (to + word).encode() * 9)
+    test.does(ada.token, "POST files", b"never sent " + word.encode())
+    return ada, bob, room
+
+
+class Export(OwnNode):
+    def pages(self, key, user):
+        page = self.does(key, f"GET users/{user.id}/export")
+        yield page
+        while "next" in page:
+            page = self.does(
+                key, f"GET users/{user.id}/export?page={urllib.parse.quote(page['next'], safe='')}")
+            yield page
+
+    def test_it_has_what_the_person_wrote_and_nothing_secret(self):
+        desk = self.tenant()
+        ada = self.user_in(desk, "ada", display_name="Ada L.", data={"plan": "gold"})
+        bob, reporter, blocker = (self.user_in(desk) for _ in range(3))
+        room, left = self.room_in(desk, ada, bob, reporter), self.room_in(desk, ada, bob)
+        written = [f"number {x} {'x' * 300}" for x in range(300)]
+        self.stream(ada.token).ask_all(*({"send": {"to": room, "counter": str(i), "text": x}}
+                                         for i, x in enumerate(written[:60], 1)))
+        seqs = [self.send(ada.token, room, x) for x in written[60:]]
+        self.send(ada.token, left, "before leaving")
+        self.does(desk, f"DELETE rooms/{left}/members/{ada.id}")
+        self.send(bob.token, room, "not about her")
+        self.send(bob.token, room, "about her", mentions=[ada.name])
+        self.send(bob.token, f"@{ada.name}", "to her")
+        self.send_file(ada.token, f"@{bob.name}", b"her file")
+        self.does(ada.token, f"POST contacts/@{bob.name}/request", {"text": "her greeting"})
+        self.does(reporter.token, "POST reports",
+                  {"conversation": room, "seqs": seqs[:1], "reason": "spam", "text": "a complaint"})
+        self.does(blocker.token, f"POST contacts/@{ada.name}/block")
+        self.does(desk, f"PUT users/{ada.id}", {"locked": True})
+
+        pages = []
+        for page in self.pages(desk, ada):
+            pages.append(page)
+            if len(pages) == 3:
+                self.restart()
+        texts = [x["text"] for page in pages for x in page["messages"] if x.get("text")]
+        self.assertCountEqual(texts, [*written, "before leaving", "about her", "to her"])
+        data = [x.get("data", {}) for x in pages]
+        self.assertLessEqual({"id": "ada", "display_name": "Ada L.", "locked": True}.items(),
+                             data[0]["account"].items())
+        self.assertEqual(data[0]["account"]["data"], {"plan": "gold"})
+        self.assertEqual([x["sha256"] for y in data for x in y.get("files", [])],
+                         [hashlib.sha256(b"her file").hexdigest()])
+        self.assertEqual([x["user"] for y in data for x in y.get("contacts", [])], [bob.name])
+        self.assertLess({room, left}, {x["conversation"]["id"] for x in data if "conversation" in x})
+        for secret in blocker.name, "a complaint", ada.token.split("~")[1], "token", "password":
+            self.assertNotIn(secret, json.dumps(pages))
+        self.assertNotIn(reporter.name, json.dumps(data))
+        self.assertIn(ada.name, wait_for(lambda: self.audited("export-user"))[0])
+
+    def test_it_obeys_tenants_and_scopes(self):
+        desk = self.tenant()
+        ada = self.user_in(desk)
+        for route in f"GET users/@{ada.name}/export", f"POST users/@{ada.name}/erasure":
+            self.refused("unknown_user", self.tenant(), route)
+            self.refused("forbidden", Key(add_key(self.node, "read")).at(desk.tenant), route)
+            self.refused("forbidden", ada.token, route)
+        self.refused("malformed", desk, f"GET users/{ada.id}/export?page=00")
+        self.assertEqual(self.ask(desk, f"GET users/{ada.id}/erasure").status, 404)
+
+
+class Erasure(OwnNode):
+    def test_it_survives_a_kill_and_says_when_the_bytes_are_gone(self):
+        desk, word = self.tenant(), random_word()
+        ada, bob, room = person_with(self, desk, word)
+        self.send_file(bob.token, room, b"a shared file")
+        self.send_file(ada.token, room, b"a shared file")
+        self.restart()
+        self.assertTrue(files_with(self.node, word))
+
+        route = f"users/{ada.id}/erasure"
+        asked = self.does(desk, f"POST {route}", status=202)
+        self.assertEqual(asked["state"], "pending")
+        self.refused("wrong_credentials", ada.token, "GET me")
+        self.restart()
+        done = wait_for(lambda: (x := self.does(desk, f"GET {route}"))["state"] == "erased" and x)
+        self.assertEqual(files_with(self.node, word), [])
+        self.assertEqual(done["requested"], asked["requested"])
+        self.assertEqual(self.does(desk, f"POST {route}"), done)
+        self.assertEqual(self.texts(bob.token, room)[0], "stays")
+        seq, = (x["seq"] for x in self.history(bob.token, room) if "file" in x)
+        self.assertEqual(self.does(bob.token, f"GET conversations/{room}/messages/{seq}/file"),
+                         b"a shared file")
+        self.assertEqual(self.does(self.key, f"GET tenants/{desk.tenant}/usage")["users"], 1)
+        self.assertTrue(self.audited("erase-user"))
+        self.restart()
+
+
+class ErasureInACluster(Tenants, ClusterApp):
+    def test_it_waits_for_a_node_that_is_down(self):
+        wait_for(lambda: "lifecycle" in self.does("", "GET limits")["features"])
+        self.key = Key(self.add_key("vendor", *ALL_SCOPES))
+        desk, word, away = self.tenant(), random_word(), self.nodes[2]
+        ada, bob, room = person_with(self, desk, word)
+        wait_for(lambda: all(files_with(x, word) for x in self.nodes))
+        away.kill()
+        route = f"users/{ada.id}/erasure"
+        self.does(desk, f"POST {route}")
+        wait_for(lambda: self.texts(bob.token, room) == ["stays"])
+        wait_for(lambda: not [x for x in files_with(self.node, word) if not x.startswith("files")])
+        self.assertEqual(self.does(desk, f"GET {route}")["state"], "pending")
+        away.start()
+        wait_for(lambda: self.does(desk, f"GET {route}")["state"] == "erased")
+        self.assertEqual([files_with(x, word) for x in self.nodes], [[], [], []])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+"""A tenant's usage equals what its backend has done, and quotas limit it."""
+import unittest
+
+from app_backend import ClusterApp
+from own_node import OwnNode
+from tenant_backend import ALL_SCOPES, Key, Tenants
+from webhook_receiver import wait_for
+
+
+def figures(usage):
+    return usage["users"], usage["active_users"], usage["messages"], usage["file_bytes"]
+
+
+class Usage(OwnNode):
+    def usage(self, key, month=""):
+        return self.does(self.key, f"GET tenants/{key.tenant}/usage{month and '?month='}{month}")
+
+    def test_it_is_counted_by_day_and_active_users_by_month(self):
+        north, south = self.tenant(), self.tenant()
+        self.restart_at("@2041-01-30 12:00:00")
+        ada, bob, eve = (self.user_in(north) for _ in range(3))
+        room = self.room_in(north, ada, bob, eve)
+        for _ in range(2):
+            self.does(ada.token, f"POST conversations/{room}/messages", {"text": "once"},
+                      Idempotency_Key="repeated")
+        seq = self.send_file(ada.token, room, bytes(1000))
+        self.does(ada.token, f"PUT conversations/{room}/messages/{seq}/reactions?reaction=x")
+        self.send(self.user_in(south).token, f"@{self.user_in(south).name}", "elsewhere")
+
+        self.restart_at("@2041-01-31 12:00:00")
+        self.send(ada.token, f"@{bob.name}", "second day")
+        self.stream(bob.token)
+        self.send(north, room, "from the backend")
+        self.does(north, f"DELETE users/{eve.id}")
+        january = self.usage(north)
+
+        self.restart_at("@2041-02-02 12:00:00")
+        self.send(bob.token, room, "next month")
+        self.assertEqual(self.usage(north, "2041-01"), january)
+        self.assertEqual([(x["day"], *figures(x)) for x in january["days"][28:]], [
+            ("2041-01-29", 0, 0, 0, 0), ("2041-01-30", 3, 1, 2, 1000), ("2041-01-31", 2, 2, 2, 1000)])
+        self.assertEqual(figures(january), (2, 2, 4, 1000))
+        self.assertEqual([figures(x) for x in self.usage(north)["days"]],
+                         [(2, 0, 0, 1000), (2, 1, 1, 1000)])
+        self.assertEqual(figures(self.usage(south, "2041-01")), (2, 1, 1, 0))
+        shown = self.node.ctl("usage", north.tenant, "--month", "2041-01")
+        self.assertEqual((shown["messages"], shown["stored-bytes"]), (4, january["stored_bytes"]))
+        self.refused("malformed", self.key, f"GET tenants/{north.tenant}/usage?month=2041-13")
+        self.assertEqual(self.ask(self.key, "GET tenants/nobody/usage").status, 404)
+
+    def test_stored_bytes_follow_messages_recalls_and_deletions(self):
+        desk = self.tenant()
+        ada = self.user_in(desk)
+        room = self.room_in(desk, ada)
+        empty = self.usage(desk)["stored_bytes"]
+        seqs = [self.send(ada.token, room, "x" * 4000) for _ in range(3)]
+        self.assertIn(self.usage(desk)["stored_bytes"] - empty, range(12_000, 13_000))
+        self.does(ada.token, f"DELETE conversations/{room}/messages/{seqs[0]}")
+        self.assertIn(self.usage(desk)["stored_bytes"] - empty, range(8_000, 9_000))
+        wait_for(lambda: self.ask(desk, f"DELETE conversations/{room}").status == 204)
+        self.assertEqual((self.usage(desk)["stored_bytes"], self.usage(desk)["messages"]), (0, 3))
+
+    def test_the_busiest_and_the_most_failing_tenants_are_named(self):
+        busy, failing = self.tenant(), self.tenant()
+        for number in range(30):
+            self.does(busy, f"PUT users/id:{number}", {})
+        for _ in range(5):
+            self.refused("unknown_user", failing, "GET users/id:nobody")
+        shown = wait_for(lambda: (x := self.operate("GET tenant-traffic"))["busiest"]
+                         and x["busiest"][0]["requests"] >= 30 and x)
+        self.assertEqual(shown["busiest"][0]["tenant"], busy.tenant)
+        self.assertEqual([(x["tenant"], x["failures"]) for x in shown["failing"]],
+                         [(failing.tenant, 5)])
+        self.assertNotIn(busy.tenant, self.node.metrics())
+
+
+class Quotas(OwnNode):
+    def setUp(self):
+        super().setUp()
+        self.desk = self.tenant()
+
+    def limit(self, **quotas):
+        """A restart drops all copies of the earlier quotas."""
+        shown = self.does(self.key, f"PUT tenants/{self.desk.tenant}/quotas", quotas)
+        self.assertEqual({x: shown[x] for x in shown if x.startswith("max_")}, quotas)
+        self.restart()
+
+    def test_users(self):
+        self.limit(max_users=2)
+        ada, bob = self.user_in(self.desk), self.user_in(self.desk)
+        for route in "PUT users/id:third", "POST users/id:third/sessions":
+            self.assertIn("max_users", self.refused("quota_exceeded", self.desk, route, {}))
+        self.does(self.desk, f"PUT users/{ada.id}", {"display_name": "Ada"})
+        self.user_in(self.tenant())
+        self.does(self.desk, f"DELETE users/{bob.id}")
+        self.user_in(self.desk)
+        self.limit()
+        self.user_in(self.desk)
+
+    def test_file_bytes(self):
+        self.limit(max_file_bytes=2500)
+        ada, bob = self.user_in(self.desk), self.user_in(self.desk)
+        self.does(ada.token, "POST files", b"a" * 1000)
+        self.does(self.desk, "POST files", b"b" * 1000)
+        for token in bob.token, self.desk:
+            self.assertIn("max_file_bytes",
+                          self.refused("quota_exceeded", token, "POST files", b"c" * 501))
+        self.does(ada.token, "POST files", b"d" * 500)
+        self.does(self.tenant(), "POST files", b"e" * 5000)
+
+    def test_messages_per_minute(self):
+        ada = self.user_in(self.desk)
+        rooms = [self.room_in(self.desk, ada) for _ in range(4)]
+        self.limit(max_messages_per_minute=1)
+
+        def send(room):
+            return self.node.ask("POST", f"/v1/conversations/{room}/messages", {"text": "x"},
+                                 ada.token, Idempotency_Key=room)
+        self.assertEqual(send(rooms[0]).status, 201)
+        refused = next(x for x in map(send, rooms[1:]) if x.status != 201)
+        self.assertEqual((refused.status, refused.json["code"]), (429, "too_fast"))
+        self.assertIn("max_messages_per_minute", refused.json["title"])
+        self.assertIn(int(refused.fields["Retry-After"]), range(1, 62))
+        self.assertLess(send(rooms[0]).status, 300)  # A repeat is no new message.
+
+
+class UsageInACluster(Tenants, ClusterApp):
+    def test_it_is_exact_after_a_change_of_leaders(self):
+        wait_for(lambda: "lifecycle" in self.does("", "GET limits")["features"])
+        self.key = Key(self.add_key("vendor", *ALL_SCOPES))
+        desk = self.tenant()
+        users = [self.user_in(desk) for _ in range(6)]
+        rooms = [self.room_in(desk, x) for x in users]
+
+        def send_all(*keys):
+            for user, room in zip(users, rooms, strict=True):
+                for key in keys:
+                    self.does(user.token, f"POST conversations/{room}/messages", {"text": "x"},
+                              Idempotency_Key=key)
+        send_all("first")
+        self.kill(self.nodes[2])
+        send_all("first", "second")
+        self.node = self.nodes[1]
+        usage = self.does(self.key, f"GET tenants/{desk.tenant}/usage")
+        self.assertEqual(figures(usage), (6, 6, 12, 0))
+
+
+if __name__ == "__main__":
+    unittest.main()
