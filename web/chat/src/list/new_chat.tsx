@@ -6,7 +6,7 @@ import { ParleyError, type Access } from "../client.js";
 import { writeTo } from "../people/contacts.js";
 import { cleanName, nameErrors } from "../people/names.js";
 import { PeopleField, PersonButton, pickedNames, usePeopleSuggestions } from "../people/picker.js";
-import { joinRoom } from "../room/join.js";
+import { joinRoom } from "../state/room.js";
 import { enterPattern, openChat } from "../state/route.js";
 import { useSession, type Session } from "../state/session.js";
 import { accessOptions } from "../texts/format.js";

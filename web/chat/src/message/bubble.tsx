@@ -3,24 +3,25 @@ import { useContext } from "preact/hooks";
 
 import type { Entry, Said, Shown } from "../client.js";
 import { isFewEmoji } from "../emoji/few.js";
-import { onDemand } from "../parts/on_demand.js";
+import { dialogOnDemand, onDemand } from "../parts/on_demand.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
 import { useSession, type Task } from "../state/session.js";
 import { clock, dateAndTime } from "../texts/format.js";
 import { errorText, t } from "../texts/index.js";
 import { contentText, warningOf } from "../texts/summary.js";
 import { Icon } from "../ui/icon.js";
+import { openOverlay } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
 import { Annotations } from "./annotations.js";
 import { Attachments, filesOf } from "./attachment.js";
 import { CustomMessage, MessageBody } from "./custom.js";
-import { openVersions } from "./dialogs.js";
 import { PlaceCard } from "./place.js";
 import type { ActiveProps } from "./props.js";
 import { Quote } from "./quote.js";
 import { RichText } from "./rich_text.js";
 
 const Poll = onDemand(async parts => (await parts.additions()).Poll);
+const Versions = dialogOnDemand(all => all.Versions);
 
 const stateIcons = { refused: "alert", waiting: "clock", sent: "check", delivered: "checks", read: "checks" } as const;
 
@@ -73,7 +74,9 @@ export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThrea
       {lacksKey(message) && keys.appSecrets === 0
         && <button class="link" tabIndex={tabIndex} onClick={openEncryption}>{t("enterKey")}</button>}
       <small class="meta">
-        {message.edited && <button tabIndex={tabIndex} onClick={() => openVersions(props)}>{t("edited")}</button>}
+        {message.edited && <button tabIndex={tabIndex} onClick={() => openOverlay(() => <Versions {...props} />)}>
+          {t("edited")}
+        </button>}
         {expires && <Icon name="timer" label={t("disappearsAt", dateAndTime(expires))} />}
         {message.interrupted && <em>{t("interrupted")}</em>}
         <time aria-hidden="true">{clock(message.time)}</time>

@@ -11,17 +11,12 @@ import { LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
-import { openOverlay } from "../ui/overlays.js";
 import { useChanges } from "./changes.js";
 import { useUnexpired } from "./expiry.js";
 import type { MessageProps } from "./props.js";
 import { RichText } from "./rich_text.js";
 
-export function openVersions(props: MessageProps): void {
-  openOverlay(() => <Versions {...props} />);
-}
-
-function Versions({ conversation, message: { seq, edited } }: MessageProps) {
+export function Versions({ conversation, message: { seq, edited } }: MessageProps) {
   const { people: { nameOf } } = useSession();
   const { value: messages, error, reload } = useLoad(() => conversation.versions(seq));
   useChanges(conversation, changed => changed === seq && reload(), reload);

@@ -52,8 +52,10 @@ export interface Dialogs {
   AddContact: FunctionComponent<{ name?: string }>;
   ReactionRemover: FunctionComponent<MessageProps>;
   Reactors: FunctionComponent<MessageProps>;
+  Readers: FunctionComponent<MessageProps>;
   Remark: FunctionComponent<{ name: string }>;
   Report: FunctionComponent<ReportProps>;
+  Versions: FunctionComponent<MessageProps>;
 }
 
 export interface Parts {
@@ -67,7 +69,10 @@ export interface Parts {
     SharedMedia: FunctionComponent<PanelProps>;
     UnreadThreads: FunctionComponent;
   }>;
-  room(): Promise<{ RoomDetails: FunctionComponent<{ room: Room }> }>;
+  room(): Promise<{
+    Join: FunctionComponent<{ id: string; code?: string }>;
+    RoomDetails: FunctionComponent<{ room: Room }>;
+  }>;
   viewer(): Promise<{ Viewer: FunctionComponent<ViewerProps> }>;
   encryption(): Promise<{
     EncryptionNotice: FunctionComponent<EncryptionProps>;

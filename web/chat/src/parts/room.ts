@@ -1,3 +1,4 @@
 import "../shell/shell.js";
 
 export { RoomDetails } from "../room/details.js";
+export { Join } from "../room/join.js";

@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 
-import type { Chat } from "../client.js";
+import { joinRoom, type JoinOutcome } from "../state/room.js";
 import { chatPath } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { errorCode, errorText, t } from "../texts/index.js";
@@ -9,12 +9,6 @@ import { Empty } from "../ui/controls.js";
 import { Form } from "../ui/form.js";
 import { useLoad } from "../ui/hooks.js";
 import { useSurface } from "../ui/surface.js";
-
-type Outcome = "asked" | "joined";
-
-export async function joinRoom(chat: Chat, room: string, code?: string): Promise<Outcome> {
-  return (await chat.request(code ? "enter" : "join", { room, code })).asked ? "asked" : "joined";
-}
 
 /** The node puts the reason of a ban in front of its own words. */
 function reasonOfBan(error: Error): string | undefined {
@@ -26,7 +20,7 @@ export function Join({ id, code }: { id: string; code?: string }) {
   const session = useSession();
   const { chat, online, state: { invitations } } = session;
   const surface = useSurface();
-  const [outcome, setOutcome] = useState<Outcome>();
+  const [outcome, setOutcome] = useState<JoinOutcome>();
   const [reason, setReason] = useState<string>();
   const room = chat.conversation(id);
   const { value: preview, error } = useLoad(async () => code ? room.look(code) : undefined, [online]);

@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import type { Conversation } from "../client.js";
 import { ConversationPane } from "../conversation/pane.js";
 import { Sidebar } from "../list/sidebar.js";
-import { Join } from "../room/join.js";
+import { onDemand } from "../parts/on_demand.js";
 import { conversationAt, navigate, useRoute } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
@@ -14,6 +14,8 @@ import { Overlays } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
 import { Announcer, type Alert } from "./announcer.js";
 import { ConnectionBar } from "./connection_bar.js";
+
+const Join = onDemand(async parts => (await parts.room()).Join);
 
 /** Links to files expire after 12 hours. A chat that stays open is loaded again before that. */
 const reopenMs = 11 * 3_600_000;

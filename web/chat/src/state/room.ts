@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo } from "preact/hooks";
 
 import { rankOf, Room } from "../../../client/src/internal.js";
-import type { Conversation, View } from "../client.js";
+import type { Chat, Conversation, View } from "../client.js";
 import { redraw } from "./redraw.js";
 import { useSession } from "./session.js";
 
@@ -13,4 +13,10 @@ export function useRoom(conversation: Conversation, view: View): Room {
   const room = useMemo(() => new Room(chat, conversation, view), []);
   useLayoutEffect(() => room.subscribe(redraw), []);
   return room;
+}
+
+export type JoinOutcome = "asked" | "joined";
+
+export async function joinRoom(chat: Chat, room: string, code?: string): Promise<JoinOutcome> {
+  return (await chat.request(code ? "enter" : "join", { room, code })).asked ? "asked" : "joined";
 }
