@@ -1,13 +1,11 @@
-// These come first, because the compressed bundle is 250 bytes smaller in this order.
-export { directId, userId } from "./wire/ids.js";
-export { isSilent } from "./wire/messages.js";
-export { View, type ViewOptions } from "./api/view.js";
-export { Conversation } from "./api/conversation.js";
+import "./bundle_order.js";
 
 export { Chat, type ListOptions, type ListTotals } from "./api/chat.js";
 export { connect, signIn } from "./api/connect.js";
+export { Conversation } from "./api/conversation.js";
 export type { FilesOptions } from "./api/conversation_writer.js";
 export type { Shown } from "./api/timeline.js";
+export { View, type ViewOptions } from "./api/view.js";
 export type { Credentials, Login, Options, SignInOptions } from "./device/contract.js";
 export type { State } from "./device/state.js";
 export type { Attachment, UploadOptions } from "./files/upload.js";
@@ -16,8 +14,10 @@ export { memory } from "./store/memory.js";
 export type { Change, Entry, Rows, Store, Table } from "./store/store.js";
 export type { OpenSocket, Socket } from "./wire/connection.js";
 export { ParleyError, type ErrorCode } from "./wire/errors.js";
+export { directId, userId } from "./wire/ids.js";
 export type { ListFilter } from "./wire/list_filter.js";
 export { fromParts, textParts, withCurrentNames, type TextPart } from "./wire/mentions.js";
+export { isSilent } from "./wire/messages.js";
 export type {
   Access, Alert, Audience, Ban, Contact, Content, ConversationInfo, Data, Device, EventKind, Extras, Fields, FileRef,
   Frame, Gone, Happened, HistoryAccess, HistoryPage, Invitation, ListPage, Member, MembersPage, MentionSpan, Message,
