@@ -27,6 +27,20 @@ async function goOffline(client: Client): Promise<void> {
   await client.is("offline");
 }
 
+/** A room of bob, in which `refuse` mutes ada for one action. `kept` gives the texts in her stored outbox. */
+async function withRefusals() {
+  const ada = await Client.online(node);
+  const { room: id } = await bob.http<{ room: string }>("POST", "rooms", { title: "room", members: [ada.name] });
+  const mute = (muted_until: unknown) => bob.http("PATCH", `rooms/${id}/members/@${ada.name}`, { muted_until });
+  const refuse = async (action: () => Promise<unknown>) => {
+    await mute("forever");
+    await action().catch(() => undefined);
+    await mute(0);
+  };
+  const kept = async () => (await ada.store.read("outbox")).map(x => x.fields.text);
+  return { ada, room: ada.chat.conversation(id), refuse, kept };
+}
+
 suite("the outbox", () => node.remove(), () => {
   it("marks nothing as read in a chat of which only a waiting message is known", async t => {
     const ada = await withKeys(node);
@@ -135,11 +149,52 @@ suite("the outbox", () => node.remove(), () => {
   });
 
   it("keeps only the last refused edits, and lets none go plain into a sealed room at a retry", async () => {
-    const { chat } = await Client.online(node);
+    const ada = await Client.online(node);
+    const { chat } = ada;
     const room = await chat.createRoom("room", [], { sealed: true });
-    await Promise.allSettled(Array.from({ length: keptRefusals + 1 }, (_, i) => room.edit(1, `${i}`)));
+    await goOffline(ada); // The node would say that these messages do not exist.
+    await Promise.allSettled(Array.from({ length: keptRefusals + 1 }, (_, i) => room.edit(i + 1, `${i}`)));
     chat.retry(room.refused[0]!.key);
     assert.deepEqual([room.refused.length, room.refused[0]!.fields.text], [keptRefusals, "1"]);
+  });
+
+  it("forgets a refused edit when its message is recalled, hidden or expired, or went while it was away", async () => {
+    const { ada, room, refuse, kept } = await withRefusals();
+    const edited = async (text: string) => {
+      const { seq } = await room.send(text);
+      await refuse(() => room.edit(seq, text));
+      return seq;
+    };
+    const recall = (seq: number) => bob.http("DELETE", `conversations/${room.id}/messages/${seq}`);
+    const seqs = [await edited("recalled"), await edited("hidden"), await edited("missed"), await edited("stays")];
+    await recall(seqs[0]!);
+    await room.hide([seqs[1]!]);
+    await becomes(kept, ["missed", "stays"]);
+    await bob.http("PATCH", `conversations/${room.id}/disappearing`, { seconds: 10 });
+    await edited("expires");
+    await ada.chat.close();
+    await recall(seqs[2]!);
+    ada.open();
+    await assert.rejects(ada.chat.conversation(room.id).edit(seqs[0]!, "too late"));
+    await becomes(kept, ["stays"]);
+  });
+
+  it("forgets a refused edit, vote or reaction that a newer one replaces, also from another device", async () => {
+    const { ada, room, refuse, kept } = await withRefusals();
+    const { seq } = await room.send("text");
+    const { seq: poll } = await room.send({ text: "Which?", poll: { options: ["a", "b"] } });
+    const other = (await Client.online(node, {}, ada.user)).chat.conversation(room.id);
+    for (const device of [room, other]) {
+      await refuse(() => Promise.allSettled([room.edit(seq, "older"), room.vote(poll, [0]), room.react(seq, "👍")]));
+      assert.equal(room.refused.length, 3);
+      await device.vote(poll, [1]);
+      await becomes(() => room.refused.map(x => x.fields.text ?? x.fields.reaction), ["older", "👍"]);
+      await device.edit(seq, device === room ? "newer" : "newest");
+      await device.react(seq, "👍");
+      await becomes(kept, []);
+      await device.unreact(seq, "👍");
+      await device.vote(poll, []);
+    }
   });
 
   it("finds a stored message in history if the node has forgotten its client id", async t => {

@@ -11,9 +11,9 @@ import { useSurface } from "../ui/surface.js";
 
 const groupGapUs = 5 * 60e6;
 
-/** A message that has disappeared leaves no row, unless a thread or a refused edit hangs on it. */
+/** A message that has disappeared leaves no row, unless a thread hangs on it. */
 export const isForPeople = (item: Shown): boolean => item.type !== "tombstone" ? !isSilent(item)
-  : !!item.refused || (item.why === "recalled" && (!item.expired || Boolean(item.replies)));
+  : item.why === "recalled" && (!item.expired || Boolean(item.replies));
 
 function continues(before: Shown | undefined, message: Shown): boolean {
   return before?.sender === message.sender && before.type !== "event" && message.time - before.time < groupGapUs

@@ -22,11 +22,11 @@ import { Emitter } from "../util/emitter.js";
 import { inPage } from "../util/page.js";
 import { noModule, toError, toProblem, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
-import { atTime, clientId } from "../wire/messages.js";
+import { atTime, clientId, targetOf } from "../wire/messages.js";
 import { marked, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type {
   Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, Invitation, Message, Presence, Profile, Receipt,
-  Said, Scheduled, Signal, Thread, Thumbnail, Unknown,
+  Revision, Said, Scheduled, Signal, Thread, Thumbnail, Unknown,
 } from "../wire/types.js";
 import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
@@ -157,6 +157,7 @@ export class ChatCore extends Emitter<Events> {
       const conversation = this.conversation(entry.conversation);
       conversation.peer ??= entry.peer;
       conversation.changed();
+      conversation.prune(entry.fields.target); // Each login reports the entries again.
     });
     this.#feed = new Feed(shared ? name : undefined, this.store, tabs, signal,
       (message, own) => this.#onMessage(message, !own));
@@ -467,6 +468,7 @@ export class ChatCore extends Emitter<Events> {
     message = atTime(message, this.now());
     message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
     conversation.add(message);
+    conversation.prune(targetOf(message), isNews && message.sender === this.user && message as Revision);
     if (isNews && message.type === "message")
       this.emit("message", message);
   }
@@ -488,6 +490,7 @@ export class ChatCore extends Emitter<Events> {
       this.conversation(value.conversation).emit(member, value);
     } else if (member === "hidden") {
       this.conversation(value.conversation).views().forEach(view => view.erase(value.seqs, "hidden"));
+      value.seqs.forEach(seq => this.conversation(value.conversation).prune(seq));
     } else if (member === "can" && value.conversation) { // Its list ignores the user's rights.
       void this.conversation(value.conversation).renewMembers();
     } else if (member === "can") {

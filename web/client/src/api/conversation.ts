@@ -235,11 +235,6 @@ export class Conversation extends ConversationWriter<Conversation> {
     return this.#manage("leave");
   }
 
-  /** @internal One message as it is now. */
-  async load(seq: number): Promise<Message | undefined> {
-    return (await this.#request("history", { from: seq, to: seq, shared: true })).messages[0];
-  }
-
   /** A direct chat that does not exist yet has to be named by its user. */
   get #address(): string {
     return this.peer ? `@${this.peer}` : this.id;

@@ -7,7 +7,7 @@ import { bySeq, lastMessages } from "../store/message_cache.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import type { ParleyError } from "../wire/errors.js";
+import { rethrowRetryable, type ParleyError } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import {
   atTime, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread,
@@ -219,9 +219,35 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   expire(): void {
     const { clock } = this.chat;
     this.views().forEach(view => view.expire());
+    this.refused.forEach(x => this.prune(x.fields.target));
     if (expiryOf(this.row?.last) <= clock.now())
       this.update(this.row!);
     clock.ringAt(expiryOf(this.row?.last));
+  }
+
+  /** @internal One message as it is now. */
+  async load(seq: number): Promise<Message | undefined> {
+    return (await this.chat.request("history", { conversation: this.id, from: seq, to: seq, shared: true }))
+      .messages[0];
+  }
+
+  /**
+   * @internal Drops the refused revisions of a message that a newer one replaces, or all if the message is gone.
+   * `elsewhere` is from another device of the user. After a restore another message may have the seq.
+   */
+  prune(seq?: number, elsewhere?: Revision | false): void {
+    const { clock, outbox } = this.chat;
+    const entries = seq && outbox.hasRefused ? this.entries().filter(x => x.fields.target === seq) : [];
+    for (const { key, fields, refused } of entries) {
+      const replaces = (x: Entry["fields"]) => (x.reaction ?? x.change) === (fields.reaction ?? fields.change);
+      if (!refused || refused.code === "restored")
+        continue;
+      if ((elsewhere && replaces(elsewhere)) || entries.some(x => x.key > key && replaces(x.fields)))
+        outbox.drop(key);
+      else
+        this.load(seq!).catch(rethrowRetryable).then(x => x?.type === "message" && expiryOf(x) > clock.now()
+          ? clock.ringAt(expiryOf(x)) : this.chat.state.name === "online" && outbox.drop(key), ignore);
+    }
   }
 
   /** @internal */

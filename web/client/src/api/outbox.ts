@@ -1,7 +1,6 @@
 // The outbox as one tab sees it: adds entries to the store, and settles the promises of `send`.
 
 import type { Phase } from "../device/contract.js";
-import { hasContent } from "../device/sender.js";
 import type { Attachment, Progress } from "../files/upload.js";
 import { keptRefusals, listRetryAfter, maxOutbox } from "../limits.js";
 import { sweepCopies } from "../store/copies.js";
@@ -36,6 +35,8 @@ export class Outbox extends Emitter<{ change: Entry }> {
   readonly queues = new Map<string, Map<string, Entry>>();
   /** By key, for the entries whose files are on their way. */
   readonly progress = new Map<string, [Phase, number]>();
+  /** Until an entry is refused, nobody need search a long outbox for one. */
+  declare hasRefused: boolean | undefined;
   #store: FallbackStore;
   #tabs: Tabs;
   #uploads: Uploads;
@@ -197,11 +198,11 @@ export class Outbox extends Emitter<{ change: Entry }> {
     getOrAdd(this.queues, entry.conversation, () => new Map<string, Entry>()).set(entry.key, entry);
     const caller = this.#callers.get(entry.key);
     if (entry.refused) {
+      this.hasRefused = true;
       caller?.reject(toError(entry.refused));
       this.#callers.delete(entry.key);
       this.progress.delete(entry.key);
-      const { code } = entry.refused;
-      if (code === "unchanged" || (code === "unknown_message" && !hasContent(entry))) // Nothing is lost with it.
+      if (entry.refused.code === "unchanged") // Nothing is lost with it.
         return this.drop(entry.key);
       if (caller && entry.member === "revise")
         [...this.entries.values()].filter(x => x.refused && x.member === "revise").slice(0, -keptRefusals)

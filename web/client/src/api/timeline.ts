@@ -23,10 +23,12 @@ export type Shown = Exclude<Message, Revision> & {
 
 /** The row as it will be when the node has stored a revision of the outbox. */
 export function withEntry(row: Shown, entry: Entry): Shown {
+  if (row.type !== "message")
+    return row;
   if (entry.refused)
     return { ...row, refused: [...row.refused ?? [], entry] };
   const { change, reaction = "", options } = entry.fields;
-  if (row.type !== "message" || (change === "react" && row.reacted?.includes(reaction)))
+  if (change === "react" && row.reacted?.includes(reaction))
     return row;
   const { key, receipt, refused, edited, protection, reactions, poll, tally } = row;
   if (options) {
