@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { isMuted, type Conversation, type ConversationInfo, type Said } from "../client.js";
+import { isMuted, onChange, unexpired, type Conversation, type ConversationInfo, type Said } from "../client.js";
 import { useUnexpired } from "../message/expiry.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
@@ -38,8 +38,15 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
       return;
     if (surface.layout === "chat" ? conversation !== open : surface.layout === "list") // Another element has it.
       return;
-    const profile = session.people.profile(sender) ?? session.people.reloadProfile(sender);
+    const profile = session.people.awaitProfile(sender);
+    const stopFollowing = onChange(chat, conversation, change => {
+      if (change.seq === seq)
+        message = change.apply(message) as Said;
+    });
     announced.current = Promise.allSettled([announced.current, profile]).then(() => { // In the order of arrival.
+      stopFollowing();
+      if (message.type !== "message" || !unexpired(chat, [message])[0])
+        return;
       const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
       const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");
       setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));

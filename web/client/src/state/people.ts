@@ -1,5 +1,5 @@
 import type { Chat, Contact, Conversation, Presence, Profile } from "../index.js";
-import { ignore } from "../util/basics.js";
+import { delay, ignore } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
 import { ifRetryable, inBackground } from "./background.js";
 import { Loaded } from "./loaded.js";
@@ -27,6 +27,7 @@ export class People extends Observable {
   readonly #profiles = new Map<string, Profile>();
   readonly #requestedAt = new Map<string, number>();
   readonly #wanted: string[] = [];
+  #wantedLoaded: Promise<void> | undefined;
   #hasContacts = false;
   /** The names under which the user and the contacts appear, as `looks` gives them. */
   #friendNames: Set<string> | undefined;
@@ -87,9 +88,15 @@ export class People extends Observable {
     if (name && name !== deletedName && Date.now() - (this.#requestedAt.get(name) ?? 0) > profileLifeMs) {
       this.#requestedAt.set(name, Date.now());
       if (this.#wanted.push(name) === 1)
-        setTimeout(() => void this.#loadWanted());
+        this.#wantedLoaded = delay(0).then(() => this.#loadWanted());
     }
     return this.#cached(name);
+  }
+
+  /** Resolves when the profile is there, or could not be loaded. */
+  async awaitProfile(name: string): Promise<void> {
+    if (!this.profile(name))
+      await this.#wantedLoaded;
   }
 
   async reloadProfile(name: string): Promise<void> {
