@@ -24,6 +24,10 @@ interface Props extends Contents {
   changes?: GroupStatus["changes"];
 }
 
+/** A new room has only events, such as its creation. */
+const hasOnlyEvents = ({ view, messages }: Contents) =>
+  view.atEnd && view.cachedRange[0] <= 1 && messages.every(({ type }) => type === "event");
+
 /** The list is one stop for the Tab key. Arrows go from message to message. */
 export function Timeline({ room, begin, changes = [], ...contents }: Props) {
   const { chat, people } = useSession();
@@ -57,7 +61,8 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
         <Button label={t("markRead")} action={() => { attempt(conversation.read()); focusComposer(); }} />
       </div>}
       <div class="scroller" ref={box} onScroll={onScroll}>
-        {!moving && messages.length === 0 && <Empty reason="noMessages" text={t("noMessages")} />}
+        {!moving && (messages.length === 0 || (begin && hasOnlyEvents(contents)))
+          && <Empty reason="noMessages" text={t("noMessages")} />}
         <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
           onKeyDown={event => event.key === "Escape" && begin ? onEscape(event, focusComposer)
             : moveFocus(event, "[data-seq]")}>
