@@ -41,7 +41,7 @@ chat() {
     grep -o 'chunk-[A-Z0-9]*\.js' "$site/$page" | sort -u |
       sed 's|.*|<link rel="modulepreload" href="/assets/&">|'
     printf '<meta name="parley-offline" content="%s">\n' \
-      "$(assets ! -name 'emoji*' ! -name 'element-*' ! -name '??-*')"
+      "$(assets ! -name 'emoji*' ! -name 'element-*' ! -name 'visit-*' ! -name '??-*')"
     printf '<meta name="parley-languages" content="%s">\n' "$(assets -name '??-*')"
     printf '<style>%s</style>\n<body>\n' "$style"
     printf '<script type="module">import "/%s";</script>\n' "$page"

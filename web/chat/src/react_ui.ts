@@ -1,10 +1,10 @@
-// The entry `parley-chat/react-ui`: the elements as React components. They need a <ChatProvider>.
+// The entry `parley-chat/react-ui`: the elements as React components. Most need a <ChatProvider>.
 
 import {
   createElement, useEffect, useState, type ComponentType, type CSSProperties, type ReactElement, type ReactNode,
 } from "react";
 
-import type { Conversation, Said } from "../../client/src/index.js";
+import type { Chat, Conversation, Said } from "../../client/src/index.js";
 import { useChat } from "../../client/src/react.js";
 import type { Action, AppTexts, MenuEntry, PartData, SealingSecret, Texts } from "./element.js";
 import { useBoxes } from "./embed/react_boxes.js";
@@ -27,13 +27,15 @@ interface CommonProps {
   texts?: AppTexts;
   /** By part, the components that replace it. */
   parts?: PartComponents;
+  /** The list has only the rooms with all of these tags. */
+  tags?: string[];
   /** The user has begun an action. `event.preventDefault()` takes it over. */
   onAction?: (action: Action, event: Event) => void;
   /** The user has chosen another conversation. */
   onOpen?: (conversation: Conversation) => void;
   /** Sets up keys for sealed conversations without a dialog. The chat needs the option `sealing`. */
   sealingSecret?: SealingSecret;
-  /** Setting up with `sealingSecret` has failed, or the conversation is malformed. */
+  /** Setting up with `sealingSecret` or a visitor's start has failed, or the conversation is malformed. */
   onError?: (error: unknown) => void;
 }
 
@@ -63,16 +65,30 @@ export interface ChatBubbleProps extends ChatViewProps {
   side?: "start" | "end";
 }
 
+export interface VisitorBubbleProps extends Omit<ChatBubbleProps, "conversation" | "tags"> {
+  /** The node. */
+  url: string;
+  /** The app's route that names the visitor's conversation, and creates it at the first message. */
+  visitorUrl: string;
+  /** The app's route for logins. */
+  tokenUrl: string;
+}
+
 export function ChatView(props: ChatViewProps): ReactElement {
-  return useElement("parley-chat", props);
+  return useElement("parley-chat", useChat(), props);
 }
 
 export function ChatList({ selected, ...rest }: ChatListProps): ReactElement {
-  return useElement("parley-chat", { ...rest, conversation: selected }, "list");
+  return useElement("parley-chat", useChat(), { ...rest, conversation: selected }, { layout: "list" });
 }
 
 export function ChatBubble(props: ChatBubbleProps): ReactElement {
-  return useElement("parley-bubble", props);
+  return useElement("parley-bubble", useChat(), props);
+}
+
+/** It needs no provider, because a visitor has no account before the first message. */
+export function VisitorBubble({ url, visitorUrl, tokenUrl, ...rest }: VisitorBubbleProps): ReactElement {
+  return useElement("parley-bubble", undefined, rest, { url, "visitor-url": visitorUrl, "token-url": tokenUrl });
 }
 
 function useEvent<Detail>(element: Element | null, name: string, handler: (detail: Detail, event: Event) => void) {
@@ -87,9 +103,9 @@ function useProperty(element: Element | null, name: string, value: unknown): voi
   useEffect(() => void (element && Reflect.set(element, name, value)), [element, value]);
 }
 
-function useElement(tag: string, props: ChatBubbleProps, layout?: string) {
+function useElement(tag: string, chat: Chat | undefined, props: ChatBubbleProps, attributes?: object) {
   const {
-    conversation, kinds, parts, texts, lang, actions, icon, open, sealingSecret, className,
+    conversation, kinds, parts, texts, lang, actions, icon, open, sealingSecret, className, tags,
     onOpen, onError, onAction, onToggle, ...rest
   } = props;
   const [element, ref] = useState<Element | null>(null);
@@ -99,7 +115,7 @@ function useElement(tag: string, props: ChatBubbleProps, layout?: string) {
   useEffect(() => void import("./element.js"), []); // The page's first script stays small.
   useEffect(() => lang ? element?.setAttribute("lang", lang) : element?.removeAttribute("lang"), [element, lang]);
   useEffect(() => void element?.toggleAttribute("open", !!open), [element, open]);
-  useProperty(element, "chat", useChat());
+  useProperty(element, "chat", chat);
   useProperty(element, "kinds", drawKinds);
   useProperty(element, "parts", drawParts);
   useProperty(element, "sealingSecret", sealingSecret);
@@ -111,7 +127,7 @@ function useElement(tag: string, props: ChatBubbleProps, layout?: string) {
 
   const target = typeof conversation !== "object" ? conversation
     : conversation.peer && !conversation.info ? `@${conversation.peer}` : conversation.id;
-  return createElement(tag, { ...rest, ref, layout, conversation: target, class: className },
+  return createElement(tag, { ...rest, ...attributes, ref, conversation: target, tags: tags?.join(), class: className },
     actions && createElement("div", { slot: "actions" }, actions),
     icon && createElement("span", { slot: "icon", style: { display: "flex" } }, icon),
     kindPortals, partPortals);

@@ -210,6 +210,47 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     assert.equal(await page.locator(".suggestions").count(), 0);
   });
 
+  test("filters the list and its search by tags, and greets in a room that has only events", async () => {
+    const rows = () => page.locator(".sidebar a.row strong").allTextContents();
+    const { room: ticket } = await app<{ room: string }>("PUT", "rooms/key:ticket",
+      { title: "Ticket", members: ["ada", "sam"], tags: ["open", "billing"] });
+    await app("PUT", "rooms/key:other", { title: "Other", members: ["ada"], tags: ["open"] });
+    await run('element.setAttribute("tags", "open")');
+    await becomes(rows, ["Other", "Ticket"]);
+    await run('element.setAttribute("tags", "open, billing")');
+    await becomes(rows, ["Ticket"]);
+    await page.locator("a.row").click();
+    await Promise.all([sees(".event", "created"), sees(".timeline .empty", "Nothing here yet")]);
+    await sam.http("POST", `conversations/${ticket}/messages`, { text: "the bike is mine" });
+    await page.locator(".timeline .empty").waitFor({ state: "detached" });
+    await page.locator(".list-tools input").fill("bike");
+    await becomes(() => page.locator(".sidebar .hit").count(), 1);
+    await sees(".sidebar .hit", "is mine");
+    await page.locator(".list-tools input").fill("");
+    await app("PATCH", `rooms/${ticket}`, { tags: ["billing"] });
+    await sees(".sidebar .empty");
+    await run(`element.removeAttribute("tags"), element.setAttribute("conversation", ""),
+      element.setAttribute("conversation", "${room}")`);
+    await Promise.all([sees(".row strong", "Bike"), sees("h2", "Bike")]);
+  });
+
+  test("announces a new sender after one request for the profile, but no message recalled meanwhile", async () => {
+    const tess = await User.create(node, "tess");
+    await run(`window.asked = 0, window.answer = new Promise(resolve => window.release = resolve);
+      { const { chat } = element, load = chat.profile.bind(chat), { get } = chat.profiles;
+        chat.profiles.get = name => name === "tess" ? undefined : get.call(chat.profiles, name);
+        chat.profile = name => name === "tess" ? (++asked, answer.then(() => load(name))) : load(name); }`);
+    const { seq } = await tess.send(ada, "regretted");
+    await sees(".row", "regretted");
+    await tess.http("DELETE", `conversations/@ada/messages/${seq}`);
+    await tess.send(ada, "meant");
+    await sees(".row", "meant");
+    await run("release()");
+    await sees("[role=log]", "tess: meant");
+    assert.doesNotMatch((await page.locator("[role=log]").textContent())!, /regretted|deleted/);
+    assert.equal(await run("asked"), 1);
+  });
+
   test("shows no composer to a user who may not write", async () => {
     await app("PUT", "room-types/news", { roles: [{ name: "member", can: ["react"] }] });
     await app("PATCH", `rooms/${room}`, { type: "news" });

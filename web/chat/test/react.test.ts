@@ -113,6 +113,23 @@ suite("the React components", () => Promise.all([browser.close(), node.remove()]
     assert.deepEqual(errors, []);
   });
 
+  test("greet a visitor without a provider", async () => {
+    const [eve, desk] = await Promise.all([User.create(node, "eve"), User.create(node, "desk")]);
+    writeFileSync(join(folder, "visitor.tsx"), `import { StrictMode } from "react";
+      import { createRoot } from "react-dom/client";
+      import { VisitorBubble } from "parley-chat/react-ui";
+      createRoot(document.querySelector("main")).render(<StrictMode><VisitorBubble url="${node.url}" open
+        visitorUrl="/ticket" tokenUrl="/token" texts={{ en: { visitorGreeting: "Need a hand?" } }} /></StrictMode>);`);
+    const files = { "/main.js": bundle(join(folder, "visitor.tsx"), "--jsx=automatic"), "/ticket": "{}" };
+    const { page, errors } = await openSite(browser, "eve", '<script type="module" src="/main.js"></script>', files);
+    await page.getByText("Need a hand?").waitFor();
+    await page.route("**/ticket", route => route.fulfill({ json: { conversation: "@desk" } }));
+    await page.locator("textarea").fill("yes");
+    await page.keyboard.press("Enter");
+    await page.locator("[data-seq]", { hasText: "yes" }).waitFor();
+    assert.deepEqual([await desk.textsWith(eve), errors], [["yes"], []]);
+  });
+
   test("set up keys with the app's secret", async () => {
     const cyd = await User.create(node, "cyd");
     writeFileSync(join(folder, "sealed.tsx"), `import { StrictMode } from "react";

@@ -11,10 +11,11 @@ import { enAdditions } from "../src/texts/en_additions.js";
 import { enEncryption } from "../src/texts/en_encryption.js";
 import { enPage } from "../src/texts/en_page.js";
 import { enRoom } from "../src/texts/en_room.js";
+import { enVisitor } from "../src/texts/en_visitor.js";
 
 export type TextKey = keyof Texts;
 
-export const english: Texts = { ...en, ...enEncryption, ...enAdditions, ...enPage, ...enRoom };
+export const english: Texts = { ...en, ...enEncryption, ...enAdditions, ...enPage, ...enRoom, ...enVisitor };
 
 export const password = "correct horse";
 

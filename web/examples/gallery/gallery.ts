@@ -9,6 +9,7 @@ import { grow } from "../../client/src/growing.js";
 import { connect, type Credentials } from "../../client/src/node.js";
 import { startNode } from "../../client/src/testing.js";
 import { Parley } from "../shop/parley.js";
+import { desk } from "./desk.js";
 import { pages } from "./pages.js";
 import { addSample } from "./sample.js";
 
@@ -31,12 +32,14 @@ export async function openGallery() {
       grow(assistant, assistant.conversation(conversation), answer()).catch(console.error);
   });
 
+  const answerDesk = desk(app);
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url!, "http://localhost");
     const user = /^\/token\/(\w+)$/.exec(pathname)?.[1]; // A real app takes the user from its own session.
-    if (user)
-      tokenOf(user, searchParams.get("device"))
-        .then(token => response.end(JSON.stringify(token)), () => response.writeHead(502).end());
+    const json = user ? tokenOf(user, searchParams.get("device"))
+      : pathname.startsWith("/desk/") && answerDesk(request, response);
+    if (json)
+      json.then(body => response.end(JSON.stringify(body)), () => response.writeHead(502).end());
     else
       response.writeHead(files[pathname] ? 200 : 404, { "Content-Type": "text/html; charset=utf-8" })
         .end(files[pathname]);

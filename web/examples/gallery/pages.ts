@@ -10,6 +10,7 @@ const shop = `<div class="page"><h1>Fern &amp; Pot</h1><p>Plants, brought to you
 export const scenes = [
   { name: "team", title: "Team messenger", lead: "One tag and one colour." },
   { name: "support", title: "Support bubble", lead: "A launcher in the corner of any page.", around: shop },
+  { name: "desk", title: "Visitors", lead: "The first message creates a guest and a ticket.", around: shop },
   { name: "market", title: "Marketplace inbox", lead: "The app draws the rows, the header and its offers." },
   { name: "assistant", title: "Assistant", lead: "The app has its own header, button and text. Answers grow." },
 ];
@@ -28,7 +29,7 @@ export function pages(nodeUrl: string, rooms: Record<string, string>): Record<st
     <p>${lead} <a href="/${name}">Open it alone</a></p><iframe src="/${name}" title="${title}"></iframe>
     <pre tabindex="0">${sourceOf(name).replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</pre>`);
   return {
-    "/": page("Parley gallery", `<div class="page"><h1>One chat, four apps</h1>
+    "/": page("Parley gallery", `<div class="page"><h1>One chat, five apps</h1>
       <p>Each is live, and its source stands below it.</p>${sections.join("")}</div>`),
     ...Object.fromEntries(scenes.map(({ name, title, around = `<h1 class="unseen">${title}</h1>` }) =>
       [`/${name}`, page(title, around + sourceOf(name))])),

@@ -19,9 +19,13 @@ async function picture(scene: string, isPhone: boolean): Promise<string> {
     hasTouch: isPhone, reducedMotion: "reduce", locale: "en-GB",
   });
   await page.goto(`${gallery.url}/${scene}`);
-  if (scene === "support" && !isPhone)
+  if (scene === "desk" || (scene === "support" && !isPhone))
     await page.locator(".launcher").click();
-  await page.locator(scene === "support" && isPhone ? ".badge" : "ol[aria-busy=false] .message").first().waitFor();
+  if (scene === "desk")
+    await page.locator("textarea").fill("Do you ship to Riga?");
+  if (scene === "desk" && isPhone)
+    await page.locator(".button-send").click();
+  await page.locator(scene === "support" && isPhone ? ".badge" : "ol:not([aria-busy=true]) .message").first().waitFor();
   await page.waitForTimeout(1000); // Names, receipts and the data of rooms follow.
   const png = await page.screenshot();
   await page.close();

@@ -147,7 +147,7 @@ function Box({ composer, room, thread, editLast, sent }: Props & { composer: Com
               onKeyDown={onKeyDown} onPaste={onPaste} />
           </div>
           <Replaceable part="composerButtons" data={forApp}>
-            {!editing && files.length === 0 && session.takesAdditions(conversation)
+            {!editing && files.length === 0 && !surface.isForVisitor && session.takesAdditions(conversation)
               && <MoreButton conversation={conversation} text={composer.message} contentOf={composer.contentOf}
                 done={() => { composer.clear(); sent(); }} />}
             <IconButton icon="smile" label={t("emoji")} onClick={pickEmoji} />

@@ -33,16 +33,16 @@ export function Header({ room, writable, panel, toggle }:
   { room: Room; writable: boolean; panel: Panel | undefined; toggle: (panel: Panel) => void }) {
   const session = useSession();
   const parts = useParts();
-  const { host, layout, parts: replaced } = useSurface();
+  const { host, layout, parts: replaced, isForVisitor } = useSurface();
   const { conversation, details, announcement, disappearing } = room;
   const { peer, info, sealed } = conversation;
   const name = peer !== deletedName && peer;
   useEffect(() => name ? session.people.watch(name) : undefined, [name]);
   const isLive = info?.kind === "live";
-  const isMember = !peer && !info?.last_seq;
+  const hasDetails = !peer && !info?.last_seq && !isForVisitor;
   const facts = [
     ...peer ? [handleOf(peer), describePresence(session.people.presence.get(peer))]
-      : [isMember && details && t("memberCount", details.total), isLive && t("liveRoom")],
+      : [hasDetails && details && t("memberCount", details.total), isLive && t("liveRoom")],
     disappearing > 0 && t("disappearAfter", duration(disappearing)),
   ].filter(Boolean);
   const openDetails = () => appTakes({ type: "details", conversation })
@@ -59,11 +59,11 @@ export function Header({ room, writable, panel, toggle }:
     ...chatItems(at, session, conversation),
   ], { conversation });
   const title = session.titleOf(conversation);
-  const toggleSearch = session.canSearch(conversation) ? () => toggle("search") : undefined;
+  const toggleSearch = !isForVisitor && session.canSearch(conversation) ? () => toggle("search") : undefined;
   const data = useRoomData(conversation, "header");
   const fields = () => ({
     conversation, title, subtitle: facts.join(" · "), data, toggleSearch,
-    openDetails: isMember ? openDetails : undefined, openMenu: (anchor: Element) => openOptions(below(anchor)),
+    openDetails: hasDetails ? openDetails : undefined, openMenu: (anchor: Element) => openOptions(below(anchor)),
   });
   const lock = sealed && <IconButton icon="lock" label={t("encrypted")} aria-expanded={panel === "encryption"}
     onClick={() => toggle("encryption")} />;
@@ -77,19 +77,20 @@ export function Header({ room, writable, panel, toggle }:
             <h2 dir="auto">{title}</h2>
             <small>{facts.map((fact, at) => <>{at > 0 && " · "}<bdi>{fact}</bdi></>)}</small>
           </div>
-          {name && <button aria-label={t("profileOf", title)} onClick={opensCard(name)} />}
+          {name && !isForVisitor && <button aria-label={t("profileOf", title)} onClick={opensCard(name)} />}
         </div>
         {host && !replaced.header && <slot name="actions" />}
         {toggleSearch
           && <IconButton icon="search" label={t("search")} aria-expanded={panel === "search"} onClick={toggleSearch} />}
         {!replaced.header && lock}
-        {isMember && <IconButton icon="info" label={t("roomDetails")}
+        {hasDetails && <IconButton icon="info" label={t("roomDetails")}
           badge={room.asking.length + Number(room.isOffered)} onClick={openDetails} />}
-        <IconButton icon="more" label={t("chatOptions")} onClick={event => openOptions(pointOf(event))} />
+        {!isForVisitor
+          && <IconButton icon="more" label={t("chatOptions")} onClick={event => openOptions(pointOf(event))} />}
       </Replaceable>
       {replaced.header && <>{lock}<slot name="actions" /></>}
     </header>
-    {isMember && announcement && <button class="announcement" onClick={openDetails}>
+    {hasDetails && announcement && <button class="announcement" onClick={openDetails}>
       <Icon name="announce" label={t("announcement")} /><span dir="auto">{announcement}</span>
     </button>}
     <PinBar room={room} showAll={() => toggle("pins")} />

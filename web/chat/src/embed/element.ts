@@ -1,7 +1,7 @@
 import { h, render } from "preact";
 
 import type { Chat } from "../../../client/src/index.js";
-import { conversationError } from "../../../client/src/internal.js";
+import { conversationError, type Outcomes } from "../../../client/src/internal.js";
 import { redraw } from "../state/redraw.js";
 import { conversationAt, routeOf } from "../state/route.js";
 import type { AppTexts } from "../texts/contract.js";
@@ -20,7 +20,7 @@ const Base: typeof HTMLElement = globalThis.HTMLElement ?? Object;
 
 /** The web chat inside another page. It touches neither the page's title, nor its address, nor its keys. */
 export class ParleyChatElement extends Base {
-  static readonly observedAttributes = ["url", "user", "token-url", "conversation", "layout"];
+  static readonly observedAttributes = ["url", "user", "token-url", "visitor-url", "conversation", "layout", "tags"];
 
   /** @internal */
   protected readonly bubble?: Bubble;
@@ -137,6 +137,8 @@ export class ParleyChatElement extends Base {
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (before === value)
       return;
+    if (name === "tags")
+      return redraw();
     if (name !== "conversation" && name !== "layout")
       return this.#connect();
     const [conversation, layout] = [this.getAttribute("conversation"), this.getAttribute("layout")];
@@ -175,7 +177,8 @@ export class ParleyChatElement extends Base {
 
   #logIn(): void {
     const url = (this.getAttribute("url") ?? new URL(import.meta.url).origin).replace(/\/$/, "");
-    this.#closeOwn = logIn(url, this.getAttribute("token-url")!, this.getAttribute("user"), {
+    const open = (to: Outcomes) => logIn(url, this.getAttribute("token-url")!, this.getAttribute("user"), to);
+    const outcomes: Outcomes = {
       opened: chat => {
         this.#own = chat;
         this.#emit("parley-ready", chat);
@@ -186,7 +189,12 @@ export class ParleyChatElement extends Base {
         this.#emit("parley-error", error);
         this.#render();
       },
-    });
+    };
+    if (!this.#surface.isForVisitor)
+      return void (this.#closeOwn = open(outcomes));
+    const end = new AbortController();
+    this.#closeOwn = () => end.abort();
+    import("./visit.js").then(({ visit }) => visit(this.#surface, open, outcomes, end.signal), outcomes.failed);
   }
 
   /** Waits for a chat, because the page has added its listeners by then. */

@@ -5,10 +5,12 @@ import type { ParleyChatElement } from "./element.js";
 
 export interface ChatAttributes {
   "token-url"?: string;
+  "visitor-url"?: string;
   user?: string;
   url?: string;
   conversation?: string;
   layout?: "chat" | "list" | "both";
+  tags?: string;
   theme?: "light" | "dark";
   lang?: string;
 }

@@ -82,10 +82,10 @@ function useWindow(open: boolean) {
 
 /** Counts the bubble's one conversation, or all if it has the list. */
 function useUnread(session: Session | undefined): number {
-  const { layout } = useSurface();
+  const { layout, tagged } = useSurface();
   const route = useRoute();
   const only = session && layout === "chat" ? conversationAt(session.chat, route) : undefined;
   const lacksRow = only && !only.info && session?.online && session.list.hasMore;
   useEffect(() => lacksRow ? inBackground(session.list.loadAll()) : undefined, [lacksRow]);
-  return (only ?? session?.list)?.unread ?? 0;
+  return (only ?? tagged ?? session?.list)?.unread ?? 0;
 }

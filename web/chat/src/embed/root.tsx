@@ -1,10 +1,11 @@
 import { h } from "preact";
+import { useLayoutEffect, useMemo } from "preact/hooks";
 
-import type { Chat } from "../client.js";
+import { ChatList, type Chat } from "../client.js";
 import { PartsContext } from "../parts/contract.js";
 import { parts } from "../parts/loaders.js";
 import { Shell } from "../shell/shell.js";
-import { useRedraw } from "../state/redraw.js";
+import { redraw, useRedraw } from "../state/redraw.js";
 import { Session, SessionContext } from "../state/session.js";
 import { direction, locale, t } from "../texts/index.js";
 import { Empty, Failure } from "../ui/controls.js";
@@ -52,18 +53,26 @@ function followLink(event: MouseEvent, surface: Surface): void {
 
 const isChatsOwn = (element: Element) => (element.getRootNode() as ShadowRoot).adoptedStyleSheets?.includes(styles());
 
+function useTagged(chat: Chat | undefined, attribute: string | null): ChatList | undefined {
+  const tags = attribute?.split(",").map(tag => tag.trim()).filter(Boolean);
+  const list = useMemo(() => chat && tags?.[0] ? new ChatList(chat, tags) : undefined, [chat, attribute]);
+  useLayoutEffect(() => list?.subscribe(redraw), [list]);
+  return list;
+}
+
 /** The content of an element's shadow root. */
 export function Root({ surface, bubble, chat, failure, retry, secret, secretFailed }: Props) {
   useRedraw();
   const hasEnded = chat?.state.code === "logged_out";
   const session = chat && !hasEnded ? sessionOf(chat) : undefined;
+  surface.tagged = useTagged(session?.chat, surface.host!.getAttribute("tags"));
   const content = (
     <div class="surface" lang={locale()} dir={direction()} onClick={event => followLink(event, surface)}>
       {bubble && <IconButton icon="down" label={t("closeChat")} onClick={() => bubble.open = false} />}
       {session ? <SessionContext.Provider key={chat} value={session}>
         <PartsContext.Provider value={parts}><Shell /></PartsContext.Provider>
       </SessionContext.Provider>
-        : <div class="placeholder" role="status">
+        : surface.welcome?.() ?? <div class="placeholder" role="status">
           {hasEnded ? <Failure reason="loggedOut" text={t("error_logged_out")} />
             : failure ? <Failure reason="login" text={t("notConnected")} retry={retry}>
               <small lang="en" dir="ltr">{failure}</small>

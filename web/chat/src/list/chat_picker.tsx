@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-import type { Conversation, Permission } from "../client.js";
+import type { ChatList, Conversation, Permission } from "../client.js";
 import { ChatAvatar } from "../people/avatar.js";
 import { deletedName } from "../people/names.js";
 import { inBackground } from "../state/background.js";
@@ -13,12 +13,12 @@ import { navigateResults } from "../ui/keyboard.js";
 import { useClose } from "../ui/overlays.js";
 
 /** Nodes cannot filter the list, so the first letter of a filter loads the remaining pages. */
-export function useFilteredChats(rows: readonly Conversation[], filter: string): readonly Conversation[] {
+export function useFilteredChats(list: ChatList, rows: readonly Conversation[], filter: string) {
   const session = useSession();
   useEffect(() => {
     if (filter)
-      inBackground(session.list.loadAll());
-  }, [filter === ""]);
+      inBackground(list.loadAll());
+  }, [list, filter === ""]);
   return filter ? rows.filter(row => matches(filter, row.title, session.titleOf(row))) : rows;
 }
 
@@ -37,7 +37,7 @@ export function ChatPicker({ title, pick, onlySealed, needs = [] }: Props) {
   const [filter, setFilter] = useState("");
   const fits = ({ sealed, peer, info, can }: Conversation) => (sealed || !onlySealed) && needs.every(permission =>
     peer ? peer !== deletedName && !session.people.isBlocked(peer) : can?.includes(permission) ?? !info?.last_seq);
-  const rows = useFilteredChats([...list.rows(), ...list.rows(true)].filter(fits), filter);
+  const rows = useFilteredChats(list, [...list.rows(), ...list.rows(true)].filter(fits), filter);
   return (
     <Dialog title={title}>
       <div class="stack picker" onKeyDown={navigateResults}>

@@ -23,16 +23,20 @@ import { useLoadTitles } from "./titles.js";
 export function Found({ text, chats }: { text: string; chats: readonly Conversation[] }) {
   const session = useSession();
   const { chat, searcher } = session;
+  const { layout, tagged } = useSurface();
   const settled = useSettled(text);
   const people = usePeopleSuggestions(text)
-    .filter(name => mayWriteTo(session, name) && !chats.some(row => row.peer === name));
-  const canJoin = useSurface().layout === "both" && session.may("join_rooms"); // A list alone cannot show that screen.
+    .filter(name => !tagged && mayWriteTo(session, name) && !chats.some(row => row.peer === name));
+  const canJoin = layout === "both" && !tagged && session.may("join_rooms"); // A list alone cannot show that screen.
   const { value: listed = [] } = useLoad(async () => canJoin ? searcher.rooms(chat, settled) : [], [settled, canJoin]);
   const rooms = listed.filter(({ room }) => canJoin && !chats.some(row => row.id === room));
   const search = useObserved(() => new MessageSearch(session.state));
   useLayoutEffect(() => void search.find(settled, 0), [settled]);
   const { hits, error, searching, hasMore, more } = search;
-  const messages = useUnexpired(hits).filter(message => !session.people.isBlocked(message.sender));
+  const isListed = (id: string) =>
+    !tagged || [...tagged.rows(), ...tagged.rows(true)].includes(chat.conversation(id));
+  const messages = useUnexpired(hits)
+    .filter(({ sender, conversation }) => !session.people.isBlocked(sender) && isListed(conversation));
   useLoadTitles(messages);
   const isEmpty = chats.length + people.length + rooms.length + messages.length === 0;
   return <>

@@ -7,16 +7,18 @@ import { t } from "../texts/index.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, pointOf, type MenuItem } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
+import { useSurface } from "../ui/surface.js";
 
-/** The button for what concerns all chats. */
+/** The button for what concerns all chats. Above a part of them it would mislead. */
 export function ListMenu() {
   const { chat, hasAdditions } = useSession();
+  const { tagged } = useSurface();
   const parts = useParts();
   const items = (): MenuItem[] => [
     ["thread", t("unreadThreads"), () => openPart(parts.additions(), ({ UnreadThreads }) => <UnreadThreads />)],
     ["clock", t("scheduledMessages"), () => openPart(parts.additions(), ({ ScheduledList }) => <ScheduledList />)],
     ["checks", t("markAllRead"), () => attempt(chat.readAll())],
   ];
-  return hasAdditions
+  return hasAdditions && !tagged
     ? <IconButton icon="more" label={t("listOptions")} onClick={event => openMenu(pointOf(event), items)} /> : null;
 }

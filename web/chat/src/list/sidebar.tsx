@@ -7,6 +7,7 @@ import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Button, Empty, LongList, SearchBox } from "../ui/controls.js";
 import { navigateResults } from "../ui/keyboard.js";
+import { useSurface } from "../ui/surface.js";
 import { useFilteredChats } from "./chat_picker.js";
 import { ChatRow } from "./chat_row.js";
 import { Found } from "./found.js";
@@ -15,13 +16,14 @@ import { ListMenu } from "./list_menu.js";
 
 export function Sidebar({ open, startChat, children }:
   { open: Conversation | undefined; startChat?: () => void; children: ComponentChildren }) {
-  const { list } = useSession();
+  const session = useSession();
+  const list = useSurface().tagged ?? session.list;
   const [filter, setFilter] = useState("");
   const [wantsHidden, setWantsHidden] = useState(false);
   const hasHidden = list.rows(true).length > 0;
   if (wantsHidden && !hasHidden)
     setWantsHidden(false);
-  const rows = useFilteredChats(list.rows(wantsHidden), filter);
+  const rows = useFilteredChats(list, list.rows(wantsHidden), filter);
   return (
     <nav class="sidebar" aria-label={t("chats")} onKeyDown={navigateResults}>
       {children}

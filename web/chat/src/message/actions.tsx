@@ -17,13 +17,13 @@ import { confirmAction } from "../ui/dialog.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, openSubmenu, pointOf, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt, openOverlay } from "../ui/overlays.js";
-import { activeSurface, appTakes } from "../ui/surface.js";
+import { activeSurface, appTakes, useSurface, type Surface } from "../ui/surface.js";
 import { allowedActions } from "./allowed.js";
 import { filesOf } from "./attachment.js";
-import { Readers } from "./dialogs.js";
 import type { MessageProps } from "./props.js";
 import { toggleReaction } from "./reactions.js";
 
+const Readers = dialogOnDemand(all => all.Readers);
 const Reactors = dialogOnDemand(all => all.Reactors);
 const ReactionRemover = dialogOnDemand(all => all.ReactionRemover);
 
@@ -43,13 +43,13 @@ export interface Subject {
 const reactTo = ({ room: { conversation }, message }: Subject) =>
   (reaction: string) => toggleReaction({ conversation, message }, reaction);
 
-function offersOf({ session, room, message, inThread, begin }: Subject) {
+function offersOf({ session, room, message, inThread, begin }: Subject, { isForVisitor }: Surface) {
   const may = allowedActions(session, room, message);
   return {
     ...may,
     react: !!begin && may.react,
     quote: !!begin && (inThread ? may.replyInThread : may.quote),
-    replyInThread: !!begin && may.replyInThread && !inThread,
+    replyInThread: !!begin && may.replyInThread && !inThread && !isForVisitor,
     edit: !!begin && may.edit,
   };
 }
@@ -57,7 +57,7 @@ function offersOf({ session, room, message, inThread, begin }: Subject) {
 /** It is for the mouse. The keyboard and screen readers have the menu, which has the same. */
 export function HoverBar(subject: Subject) {
   const { room, message, begin } = subject;
-  const offers = offersOf(subject);
+  const offers = offersOf(subject, useSurface());
   const react = reactTo(subject);
   return (
     <div class="hover-bar" aria-hidden="true" onMouseDown={event => event.preventDefault()}>
@@ -86,7 +86,8 @@ function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] 
   const { conversation } = room;
   const { seq, text, annotations = [] } = message;
   const own = message.sender === session.chat.user;
-  const offers = offersOf(subject);
+  const surface = activeSurface()!;
+  const offers = offersOf(subject, surface);
   const react = reactTo(subject);
   const isPinned = room.pins.some(pin => pin.seq === seq);
   const forward = () => appTakes({ type: "forward", conversation, message }) || openOverlay(() =>
@@ -105,12 +106,12 @@ function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] 
     own && annotations.some(({ name }) => name === "preview")
       && ["close", t("removePreview"), () => attempt(conversation.removePreview(seq))],
     Boolean(text) && ["copy", t("copyText"), () => copy(selected && text!.includes(selected) ? selected : text!)],
-    !message.waiting && !message.unreadable && ["forward", t("forward"), forward],
+    !message.waiting && !message.unreadable && !surface.isForVisitor && ["forward", t("forward"), forward],
     offers.pin && ["pin", t(isPinned ? "unpin" : "pin"),
       () => attempt(isPinned ? conversation.unpin(seq) : conversation.pin(seq))],
     offers.recall && ["trash", t("recall"),
       () => confirmAction({ title: t("recall"), text: t("recallWarning"), action: () => conversation.recall(seq) })],
-    rarer().some(Boolean) && ["more", t("more"), () => openSubmenu(at, rarer)],
+    !surface.isForVisitor && rarer().some(Boolean) && ["more", t("more"), () => openSubmenu(at, rarer)],
   ];
 }
 

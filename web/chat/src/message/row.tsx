@@ -16,6 +16,7 @@ import { Icon, IconButton } from "../ui/icon.js";
 import { isTouchScreen } from "../ui/keyboard.js";
 import { below, contextMenu, pointOf, type Point } from "../ui/menu.js";
 import { Replaceable } from "../ui/replaceable.js";
+import { useSurface } from "../ui/surface.js";
 import { HoverBar, openMessageMenu } from "./actions.js";
 import { Bubble, Refusal, RefusedChange, stateText } from "./bubble.js";
 import { Reactions } from "./reactions.js";
@@ -52,7 +53,8 @@ export class MessageRow extends Component<Props> {
 
 export function Author({ user, tabIndex = -1 }: { user: string; tabIndex?: number }) {
   return (
-    <button class="author" style={hueOf(user)} title={handleOf(user)} tabIndex={tabIndex} onClick={opensCard(user)}>
+    <button class="author" style={hueOf(user)} title={handleOf(user)} tabIndex={tabIndex} onClick={opensCard(user)}
+      disabled={useSurface().isForVisitor}>
       <Avatar user={user} /><bdi>{useSession().people.nameOf(user)}</bdi>
     </button>
   );

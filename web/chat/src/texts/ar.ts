@@ -582,6 +582,11 @@ export const ar: Partial<Texts> = {
   noScheduled: "لا توجد رسائل مجدولة",
   noUnreadThreads: "لا توجد سلاسل غير مقروءة",
 
+  // The welcome for visitors
+  visitorTitle: "راسلنا",
+  visitorGreeting: "مرحبًا! كيف يمكننا مساعدتك؟",
+  visitorSending: "جارٍ الإرسال…",
+
   // The screens of encryption
   endToEnd: "التشفير بين الطرفين",
   beta: "تجريبي",

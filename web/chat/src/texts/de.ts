@@ -523,6 +523,11 @@ export const de: Partial<Texts> = {
   noScheduled: "Keine geplanten Nachrichten",
   noUnreadThreads: "Keine ungelesenen Threads",
 
+  // The welcome for visitors
+  visitorTitle: "Schreib uns",
+  visitorGreeting: "Hallo! Wie können wir helfen?",
+  visitorSending: "Wird gesendet…",
+
   // The screens of encryption
   endToEnd: "Ende-zu-Ende-Verschlüsselung",
   beta: "Beta",

@@ -5,6 +5,7 @@ import type { enAdditions } from "./en_additions.js";
 import type { enEncryption } from "./en_encryption.js";
 import type { enPage } from "./en_page.js";
 import type { enRoom } from "./en_room.js";
+import type { enVisitor } from "./en_visitor.js";
 
 export const en = {
   ...enLines,
@@ -404,5 +405,7 @@ export const en = {
 
 export type TextKey = keyof typeof en;
 /** A translation has the texts of all English files. */
-export type Texts =
-  Record<keyof (typeof en & typeof enEncryption & typeof enAdditions & typeof enPage & typeof enRoom), string | Plural>;
+export type Texts = Record<
+  keyof (typeof en & typeof enEncryption & typeof enAdditions & typeof enPage & typeof enRoom & typeof enVisitor),
+  string | Plural
+>;

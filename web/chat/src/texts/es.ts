@@ -520,6 +520,11 @@ export const es: Partial<Texts> = {
   noScheduled: "No hay mensajes programados",
   noUnreadThreads: "No hay hilos sin leer",
 
+  // The welcome for visitors
+  visitorTitle: "Escríbenos",
+  visitorGreeting: "¡Hola! ¿En qué podemos ayudarte?",
+  visitorSending: "Enviando…",
+
   // The screens of encryption
   endToEnd: "Cifrado de extremo a extremo",
   beta: "Beta",

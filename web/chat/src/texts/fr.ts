@@ -521,6 +521,11 @@ export const fr: Partial<Texts> = {
   noScheduled: "Aucun message programmé",
   noUnreadThreads: "Aucun fil non lu",
 
+  // The welcome for visitors
+  visitorTitle: "Écrivez-nous",
+  visitorGreeting: "Bonjour ! Comment pouvons-nous vous aider ?",
+  visitorSending: "Envoi…",
+
   // The screens of encryption
   endToEnd: "Chiffrement de bout en bout",
   beta: "Bêta",

@@ -514,6 +514,11 @@ export const ja: Partial<Texts> = {
   noScheduled: "予約メッセージはありません",
   noUnreadThreads: "未読のスレッドはありません",
 
+  // The welcome for visitors
+  visitorTitle: "お問い合わせ",
+  visitorGreeting: "こんにちは。どのようなご用件でしょうか？",
+  visitorSending: "送信中…",
+
   // The screens of encryption
   endToEnd: "エンドツーエンド暗号化",
   beta: "ベータ",

@@ -519,6 +519,11 @@ export const pt: Partial<Texts> = {
   noScheduled: "Nenhuma mensagem agendada",
   noUnreadThreads: "Nenhum tópico não lido",
 
+  // The welcome for visitors
+  visitorTitle: "Fale conosco",
+  visitorGreeting: "Olá! Como podemos ajudar?",
+  visitorSending: "Enviando…",
+
   // The screens of encryption
   endToEnd: "Criptografia de ponta a ponta",
   beta: "Beta",

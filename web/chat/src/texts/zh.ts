@@ -266,6 +266,11 @@ export const zh: Texts = {
   noScheduled: "没有定时消息",
   noUnreadThreads: "没有未读话题",
 
+  // The welcome for visitors
+  visitorTitle: "联系我们",
+  visitorGreeting: "你好！有什么可以帮你的？",
+  visitorSending: "正在发送…",
+
   // Rooms
   roomDetails: "群聊信息",
   title: "群名称",

@@ -1,7 +1,7 @@
 import { createContext, type ComponentChild } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Conversation } from "../client.js";
+import type { ChatList, Conversation } from "../client.js";
 import type { Action, DrawMessage, DrawParts } from "../embed/contract.js";
 import { isAttended } from "../state/attention.js";
 import { redraw } from "../state/redraw.js";
@@ -29,6 +29,10 @@ export class Surface {
   noticeTimer = 0;
   /** The chat that the user has closed by marking it as unread, until it opens again. */
   closedAsUnread: Conversation | undefined;
+  /** Stands in place of the chat until a visitor has written. */
+  welcome: (() => ComponentChild) | undefined;
+  /** The chats that have the element's tags, if it has any. */
+  tagged: ChatList | undefined;
   #hasUser = false;
 
   constructor(readonly root: Document | ShadowRoot, readonly address: Address) {}
@@ -36,6 +40,11 @@ export class Surface {
   /** The element. The page has none. */
   get host(): Element | undefined {
     return (this.root as Partial<ShadowRoot>).host;
+  }
+
+  /** A visitor gets no controls for the room, its people or other chats. */
+  get isForVisitor(): boolean {
+    return !!this.host?.hasAttribute("visitor-url");
   }
 
   get attended(): boolean {

@@ -9,10 +9,11 @@ export class ChatList extends Observable {
   readonly #shown: LiveList;
   readonly #hidden: LiveList;
 
-  constructor(chat: Chat) {
+  /** With `tags` it has only the rooms that have all of them. */
+  constructor(chat: Chat, tags?: string[]) {
     super();
-    this.#shown = new LiveList(chat, { with: ["people"] });
-    this.#hidden = new LiveList(chat, { with: ["people"], which: "hidden" });
+    this.#shown = new LiveList(chat, { with: ["people"], tags });
+    this.#hidden = new LiveList(chat, { with: ["people"], tags, which: "hidden" });
   }
 
   get loaded(): boolean {

@@ -12,7 +12,7 @@ import type { Stop } from "./observable.js";
 /** The app's backend would give the same answer again. */
 class Refusal extends Error {}
 
-const mayPass = (status: number) => status >= 500 || status === 408 || status === 429;
+export const mayPass = (status: number): boolean => status >= 500 || status === 408 || status === 429;
 
 /** Doubles up to 30 seconds. Half of it is random, because many pages lose a backend at once. */
 const pauseMs = (failures: number) => Math.min(500 * 2 ** failures, 15_000) * (1 + Math.random());

@@ -19,6 +19,15 @@ const visits: Record<string, () => Promise<void>> = {
     await page.getByRole("button", { name: "Ask us, 2 unread" }).click();
     await page.getByText("Water it").waitFor();
   },
+  async "/desk"() {
+    await page.getByRole("button", { name: "Ask us" }).click();
+    await page.getByPlaceholder("Message").fill("Do you ship to Riga?");
+    await page.keyboard.press("Enter");
+    await page.locator("[data-seq]", { hasText: "Riga" }).waitFor();
+    await page.reload();
+    await page.getByRole("button", { name: "Ask us" }).click();
+    await page.locator("[data-seq]", { hasText: "Riga" }).waitFor();
+  },
   async "/assistant"() {
     await page.evaluate(`const chat = document.querySelector("parley-chat");
       chat.parts = { ...chat.parts, growingMessage({ author }) { window.writer = author; return false; } }`);
