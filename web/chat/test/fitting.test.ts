@@ -251,11 +251,15 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     assert.equal(await run("asked"), 1);
   });
 
-  test("shows no composer to a user who may not write", async () => {
+  test("shows no composer to a user who may not write, and keeps a refused edit", async () => {
     await app("PUT", "room-types/news", { roles: [{ name: "member", can: ["react"] }] });
     await app("PATCH", `rooms/${room}`, { type: "news" });
     await sees(".read-only");
     await becomes(() => page.locator("textarea").count(), 0);
+    const seq = await page.locator("li.own", { hasText: "mine" }).first().getAttribute("data-seq");
+    await run(`void element.chat.conversation("${room}").edit(${seq}, "mended")`);
+    await page.locator(".message .error", { hasText: "mended" }).getByRole("button", { name: "Cancel" }).click();
+    await page.locator(".message .error").waitFor({ state: "detached" });
   });
 
   test("is told the form of a malformed conversation", async () => {

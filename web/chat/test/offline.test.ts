@@ -52,8 +52,7 @@ suite("on a dead network", fixture.stop, () => {
     const { file } = await room.load(room.last!.seq - 1) as Said;
     assert.equal(await (await bob.download(file!)).text(), "%PDF");
     await becomes(async () => (await news.readers(seq)).read, 1);
-    await ada.sees(".message .error", "mended");
-    await ada.click("cancel");
-    await ada.seesNo(".message .error");
+    await ada.sees(".message .gone");
+    await ada.seesNo(".message", "mended");
   });
 });

@@ -17,7 +17,7 @@ const [node, browser] = await Promise.all([startJwtNode("--search"), openBrowser
 const [sam, backend] = await Promise.all([User.create(node, "sam"), addBackend(node, "desk", "users", "rooms", "act")]);
 const site = await serve({
   "/": `<!doctype html><html lang="en"><title>Shop</title><link rel="icon" href="data:,"><main><h1>Shop</h1>
-    <script>window.failures = [], addEventListener("parley-error", event => failures.push(event.detail.message))</script>
+    <script>window.failures = [], addEventListener("parley-error", x => failures.push(x.detail.message))</script>
     <script type="module" src="${node.url}/parley-chat-1.js"></script>
     <parley-bubble id="element" visitor-url="/ticket" token-url="/token" open></parley-bubble>`,
 });
