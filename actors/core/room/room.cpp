@@ -374,8 +374,9 @@ void room::take_while_ending(room_event& x) {
     state_.out->outcomes.push_back({given->ticket, rare().end.refusal()});
   if (auto asked = std::get_if<requests>(&x))
     for (auto& item : asked->items)
-      state_.out->answer(asked->from->session, item.number,
-                         wire::encode_answer(item.number, wire::make_error(rare().end.refusal())));
+      state_.out->answer(
+        asked->from->session, item.number,
+        wire::encode_answer(item.number, rare().end.answer_to(*asked->from, item)));
   run();
 }
 
@@ -460,7 +461,8 @@ void room::run() {
     follow_end_order();
   if (is_ending()) {
     for (; !backlog_.empty(); backlog_.pop_front())
-      log_.refuse(backlog_.front(), rare().end.refusal());
+      log_.answer(backlog_.front(),
+                  rare().end.answer_to(*backlog_.front().from, backlog_.front().what));
     log_.flush();
     if (!failed())
       rare().end.is_done() ? fail(ec::retry) : rare().end.go_on();

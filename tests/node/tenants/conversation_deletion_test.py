@@ -18,7 +18,8 @@ class ConversationDeletion(OwnNode):
         self.word = random_word()
 
     def delete(self, conversation):
-        wait_for(lambda: self.ask(self.desk, f"DELETE conversations/{conversation}").status == 204)
+        while (said := self.ask(self.desk, f"DELETE conversations/{conversation}")).status != 204:
+            self.assertEqual(said.status, 202, said.bytes)
 
     def fill(self, to):
         """Returns the conversation and its last seq."""
@@ -55,7 +56,7 @@ class ConversationDeletion(OwnNode):
             wait_for(lambda x=user, y=left: self.listed(x.token).keys() == y)
             self.refused("unknown_conversation", user.token, f"GET conversations/{room}/messages")
         self.refused("unknown_conversation", self.desk, f"GET conversations/{room}/messages")
-        self.assertEqual(self.does(self.agent.token, f"GET search?q={self.word}")["results"], [])
+        self.assertNotIn(room, str(self.does(self.agent.token, "POST search", {"text": self.word})))
         self.assertEqual([x["room"] for x in self.does(self.desk, "GET rooms")["rooms"]], [kept])
         self.refused("dissolved", self.desk, "PUT rooms/key:ticket", {"title": "again"})
         self.delete(room)

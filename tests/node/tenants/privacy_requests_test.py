@@ -58,6 +58,7 @@ class Export(OwnNode):
         for page in self.pages(desk, ada):
             pages.append(page)
             if len(pages) == 3:
+                self.assertIn(ada.name, wait_for(lambda: self.audited("export-user"))[0])
                 self.restart()
         texts = [x["text"] for page in pages for x in page["messages"] if x.get("text")]
         self.assertCountEqual(texts, [*written, "before leaving", "about her", "to her"])
@@ -72,7 +73,6 @@ class Export(OwnNode):
         for secret in blocker.name, "a complaint", ada.token.split("~")[1], "token", "password":
             self.assertNotIn(secret, json.dumps(pages))
         self.assertNotIn(reporter.name, json.dumps(data))
-        self.assertIn(ada.name, wait_for(lambda: self.audited("export-user"))[0])
 
     def test_it_obeys_tenants_and_scopes(self):
         desk = self.tenant()

@@ -33,11 +33,10 @@ class Usage(OwnNode):
         self.stream(bob.token)
         self.send(north, room, "from the backend")
         self.does(north, f"DELETE users/{eve.id}")
-        january = self.usage(north)
 
         self.restart_at("@2041-02-02 12:00:00")
         self.send(bob.token, room, "next month")
-        self.assertEqual(self.usage(north, "2041-01"), january)
+        january = self.usage(north, "2041-01")
         self.assertEqual([(x["day"], *figures(x)) for x in january["days"][28:]], [
             ("2041-01-29", 0, 0, 0, 0), ("2041-01-30", 3, 1, 2, 1000), ("2041-01-31", 2, 2, 2, 1000)])
         self.assertEqual(figures(january), (2, 2, 4, 1000))

@@ -24,9 +24,18 @@ constexpr size_t other_results = 2;
 
 void conversation_end::decide(const waiting_request& x, const wire::delete_conversation&) {
   if (room_.is_vacant())
-    return log_.refuse(x, ec::unknown_conversation);
+    return room_.conversation && room_.conversation->dissolved
+             ? log_.answer(x, wire::change{room_.id})
+             : log_.refuse(x, ec::unknown_conversation);
   conversation_deletion::begin(room_, log_, x);
   resume_deletion();
+}
+
+wire::server_body conversation_end::answer_to(const origin& from, const request& x) const {
+  if (work_->by_backend && from.tenant == room_.tenant
+      && std::holds_alternative<wire::delete_conversation>(x.body))
+    return wire::change{room_.id, 0, true};
+  return wire::make_error(refusal());
 }
 
 void conversation_end::resume_deletion() {

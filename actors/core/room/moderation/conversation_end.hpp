@@ -43,6 +43,9 @@ public:
     return work_->by_backend && room_.is_direct() ? ec::retry : ec::unknown_conversation;
   }
 
+  /// Returns that refusal, or for a repeat of the deletion that it is pending.
+  wire::server_body answer_to(const origin& from, const request& x) const;
+
   bool has_begun() const noexcept {
     return work_ != nullptr;
   }
