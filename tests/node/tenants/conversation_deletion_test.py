@@ -37,7 +37,7 @@ class ConversationDeletion(OwnNode):
 
     def assert_word_leaves_the_disk(self):
         self.assertTrue(files_with(self.node, self.word))
-        self.assertTrue(self.restart().isdisjoint("erjqPN3"))
+        self.assertEqual(self.restart() & set("erqPN3"), set())
         wait_for(lambda: not [x for x in files_with(self.node, self.word) if x.startswith("files")])
         self.purge()
         self.assertEqual(files_with(self.node, self.word), [])

@@ -44,7 +44,7 @@ class Usage(OwnNode):
                          [(2, 0, 0, 1000), (2, 1, 1, 1000)])
         self.assertEqual(figures(self.usage(south, "2041-01")), (2, 1, 1, 0))
         shown = self.node.ctl("usage", north.tenant, "--month", "2041-01")
-        self.assertEqual((shown["messages"], shown["stored-bytes"]), (4, january["stored_bytes"]))
+        self.assertEqual((shown["messages"], shown["stored_bytes"]), (4, january["stored_bytes"]))
         self.refused("malformed", self.key, f"GET tenants/{north.tenant}/usage?month=2041-13")
         self.assertEqual(self.ask(self.key, "GET tenants/nobody/usage").status, 404)
 
@@ -78,6 +78,10 @@ class Quotas(OwnNode):
     def setUp(self):
         super().setUp()
         self.desk = self.tenant()
+        self.does(self.key, f"PUT tenants/{self.desk.tenant}", {})
+
+    def test_a_tenant_must_exist(self):
+        self.assertEqual(self.ask(self.key, "PUT tenants/typo/quotas", {"max_users": 1}).status, 404)
 
     def limit(self, **quotas):
         """A restart drops all copies of the earlier quotas."""

@@ -159,10 +159,12 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_quotas& bod
   when_known([this, x, body] {
     if (is_deleting())
       return io_.refuse(x, is_being_deleted);
+    if (!own_->row)
+      return io_.refuse(x, no_such_tenant);
     if (body.quotas.messages_per_minute > limits::quota_messages_per_minute)
       return io_.refuse(x, {ec::malformed, "'max_messages_per_minute' must be at most "
                                              + std::to_string(limits::quota_messages_per_minute)});
-    made(body.tenant).quotas = body.quotas;
+    own_->row->quotas = body.quotas;
     commit_row(begin_metering(), &x,
                [this, x, then = *own_->row] { io_.answer(x, shown_tenant(then)); });
   });

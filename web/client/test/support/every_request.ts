@@ -331,6 +331,7 @@ async function additions(backend: Caller, ada: Caller, bob: Caller): Promise<voi
 }
 
 async function lifecycle(backend: Caller): Promise<void> {
+  await backend.ask("put_tenant", { tenant: "desk" });
   await backend.ask("put_quotas", { tenant: "desk", max_users: 5, max_file_bytes: 9, max_messages_per_minute: 7 });
   await backend.ask("usage", { tenant: "desk", month: "2020-02" });
   await backend.ask("put_user", { name: "gone" });
