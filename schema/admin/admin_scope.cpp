@@ -23,6 +23,8 @@ bool is_about_the_node(const request_body& x) {
   if (auto backup = std::get_if<cluster_backup>(&x))
     return backup->what == cluster_backup::verb::ask
            || backup->what == cluster_backup::verb::cancel;
+  if (auto list = std::get_if<list_entries>(&x))
+    return list->what == list_entries::kind::tenant_traffic;
   if (auto backup = std::get_if<make_backup>(&x))
     return backup->directory.empty();
   return is_one_of<ask_status, ask_cluster, list_workers, ask_figures, follow, stop_following,

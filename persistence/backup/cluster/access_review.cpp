@@ -70,6 +70,8 @@ private:
     if (!order || !order->wipe.file.empty() || order->wipe.forget)
       return; // Files and accounts have rows of their own.
     std::string what;
+    if (order->order.what == record::tenant_order::verb::delete_conversation)
+      what = in_hex(order->conversation) + " all";
     for (auto seq : order->wipe.seqs)
       what += (what.empty() ? in_hex(order->conversation) + " " : ",") + std::to_string(seq);
     for (auto user : order->wipe.users)

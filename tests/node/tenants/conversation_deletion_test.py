@@ -77,6 +77,38 @@ class ConversationDeletion(OwnNode):
             self.assertEqual(self.texts(user.token, chat), ["again"])
         self.assertEqual(self.listed(self.customer.token)[chat]["unread"], 1)
 
+    def test_a_connected_device_gets_no_error_and_keeps_the_name_of_its_partner(self):
+        phone = self.stream(self.customer.token)
+        chat, last = self.fill(f"@{self.agent.name}")
+        phone.frame(lambda x: x.get("message", {}).get("seq") == last)
+        self.delete(chat)
+        phone.frame(lambda x: chat in x.get("conversations", {}).get("removed", []))
+        phone.tell("ack", cursors=[{"conversation": chat, "seq": last}])
+        phone.ask("conversations")
+        self.assertEqual([x for x in phone.frames if "error" in x or "(deleted)" in str(x)], [])
+
+    def test_a_feed_loses_nothing_that_it_has_had_and_gets_waiting_votes(self):
+        messages, votes = (self.feed({"events": [x]}) for x in ("message.created", "poll.voted"))
+        room = self.room_in(self.desk, self.agent, self.customer)
+        seq = self.send(self.agent.token, room, "rate us", poll={"options": ["good", "bad"]})
+        self.does(self.customer.token, f"PUT conversations/{room}/messages/{seq}/vote",
+                  {"options": [1]})
+
+        def read_up_to(feed, is_last):
+            events = []
+            while not any(map(is_last, events)):
+                batches = self.pull(feed)
+                self.settle(feed, done=[x["cursor"] for x in batches])
+                events += [x for batch in batches for x in batch["events"]]
+            return [x["type"] for x in events]
+        self.send(self.agent.token, room, "bye")
+        read_up_to(messages, lambda x: x["data"].get("text") == "bye")
+        self.delete(room)
+        self.send(self.agent.token, f"@{self.customer.name}", "later")
+        self.assertEqual(read_up_to(messages, lambda x: x["data"].get("text") == "later"),
+                         ["message.created"])
+        read_up_to(votes, lambda x: x["data"].get("options") == [1])
+
     def test_a_block_outlasts_the_chat(self):
         chat, _ = self.fill(f"@{self.agent.name}")
         self.does(self.agent.token, f"POST contacts/@{self.customer.name}/block")

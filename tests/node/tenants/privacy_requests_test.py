@@ -51,6 +51,8 @@ class Export(OwnNode):
         self.does(ada.token, f"POST contacts/@{bob.name}/request", {"text": "her greeting"})
         self.does(reporter.token, "POST reports",
                   {"conversation": room, "seqs": seqs[:1], "reason": "spam", "text": "a complaint"})
+        self.does(ada.token, "POST reports", {"conversation": room, "reason": "spam", "text": "hers",
+                                              "seqs": [self.send(bob.token, room, "rude")]})
         self.does(blocker.token, f"POST contacts/@{ada.name}/block")
         self.does(desk, f"PUT users/{ada.id}", {"locked": True})
 
@@ -70,6 +72,8 @@ class Export(OwnNode):
                          [hashlib.sha256(b"her file").hexdigest()])
         self.assertEqual([x["user"] for y in data for x in y.get("contacts", [])], [bob.name])
         self.assertLess({room, left}, {x["conversation"]["id"] for x in data if "conversation" in x})
+        self.assertEqual([x["text"] for y in data if "conversation" in y
+                          for x in y["conversation"]["reports"]], ["hers"])
         for secret in blocker.name, "a complaint", ada.token.split("~")[1], "token", "password":
             self.assertNotIn(secret, json.dumps(pages))
         self.assertNotIn(reporter.name, json.dumps(data))
@@ -102,7 +106,6 @@ class Erasure(OwnNode):
         done = wait_for(lambda: (x := self.does(desk, f"GET {route}"))["state"] == "erased" and x)
         self.assertEqual(files_with(self.node, word), [])
         self.assertEqual(done["requested"], asked["requested"])
-        self.assertEqual(self.does(desk, f"POST {route}"), done)
         self.assertEqual(self.texts(bob.token, room)[0], "stays")
         seq, = (x["seq"] for x in self.history(bob.token, room) if "file" in x)
         self.assertEqual(self.does(bob.token, f"GET conversations/{room}/messages/{seq}/file"),
@@ -110,6 +113,23 @@ class Erasure(OwnNode):
         self.assertEqual(self.does(self.key, f"GET tenants/{desk.tenant}/usage")["users"], 1)
         self.assertTrue(self.audited("erase-user"))
         self.restart()
+
+    def test_a_repeat_purges_the_evidence_of_a_deleted_case(self):
+        desk, word = self.tenant(), random_word()
+        ada, bob, room = person_with(self, desk, word)
+        self.does(bob.token, "POST reports", {"conversation": room, "reason": "spam",
+                                              "seqs": [self.send(ada.token, room, word)]})
+
+        def erase():
+            route = f"users/{ada.id}/erasure"
+            self.assertEqual(self.does(desk, f"POST {route}")["state"], "pending")
+            wait_for(lambda: self.does(desk, f"GET {route}")["state"] == "erased")
+        erase()
+        self.assertTrue(files_with(self.node, word))
+        case, = self.operate("GET reports")["cases"]
+        self.operate(f"POST reports/{case['case']}/keep", {"until": 0})
+        erase()
+        self.assertEqual(files_with(self.node, word), [])
 
 
 class ErasureInACluster(Tenants, ClusterApp):

@@ -66,8 +66,8 @@ class Usage(OwnNode):
             self.does(busy, f"PUT users/id:{number}", {})
         for _ in range(5):
             self.refused("unknown_user", failing, "GET users/id:nobody")
-        shown = wait_for(lambda: (x := self.operate("GET tenant-traffic"))["busiest"]
-                         and x["busiest"][0]["requests"] >= 30 and x)
+        shown = wait_for(lambda: (x := self.operate("GET tenant-traffic?at=all")["nodes"][0])
+                         and x["busiest"] and x["busiest"][0]["requests"] >= 30 and x)
         self.assertEqual(shown["busiest"][0]["tenant"], busy.tenant)
         self.assertEqual([(x["tenant"], x["failures"]) for x in shown["failing"]],
                          [(failing.tenant, 5)])
@@ -126,6 +126,14 @@ class Quotas(OwnNode):
         self.assertIn("max_messages_per_minute", refused.json["title"])
         self.assertIn(int(refused.fields["Retry-After"]), range(1, 62))
         self.assertLess(send(rooms[0]).status, 300)  # A repeat is no new message.
+
+    def test_a_broadcast_leaves_the_rate_to_the_users(self):
+        users = [self.user_in(self.desk) for _ in range(4)]
+        self.limit(max_messages_per_minute=1)
+        self.does(self.desk, "POST broadcasts", {"text": "news"})
+        wait_for(lambda: all(self.listed(x.token) for x in users))
+        self.assertEqual(self.node.ask("POST", f"/v1/conversations/@{users[1].name}/messages",
+                                       {"text": "x"}, users[0].token).status, 201)
 
 
 class UsageInACluster(Tenants, ClusterApp):

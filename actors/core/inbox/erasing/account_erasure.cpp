@@ -19,9 +19,11 @@ void account_erasure::decide(const waiting_request& x, const wire::erase_account
   if (state_.account->role == record::role::service)
     return io_.refuse(
       x, forbidden("this is the account of a service", "an operator can close it with parleyctl"));
-  if (state_.account->erasure.requested != 0)
+  auto& erasure = state_.account->erasure;
+  if (erasure.requested != 0 && erasure.finished == 0)
     return io_.answer_from_memory(x, shown());
-  state_.account->erasure.requested = state_.now.wall;
+  erasure.requested = state_.now.wall;
+  erasure.finished = 0; // A repeat purges what was still needed then, such as evidence.
   if (state_.is_open())
     closing_.close([this, &x](effect change) { begin(x, std::move(change)); });
   else

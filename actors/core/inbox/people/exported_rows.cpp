@@ -72,6 +72,13 @@ json decisions_in(const std::vector<row>& cases, std::string_view name) {
   });
 }
 
+json texts_of_reports(const std::vector<row>& cases, std::string_view name) {
+  return each_in<record::report_case>(cases, [name](auto, const record::report_case& x) {
+    auto own = std::ranges::find(x.reports, name, &record::report_case::report::by);
+    return own != x.reports.end() ? json{{"time", own->time}, {"text", own->text}} : json{};
+  });
+}
+
 json devices_of(const record::account& x, const record::push_user& push) {
   auto result = json::array();
   for (auto& device : x.devices) {
@@ -207,6 +214,7 @@ conversation::conversation(conversation_id id, const record::account& user, cons
           {"kind", wire::name_of(row->kind)},
           {"key", row->key},
           {"scheduled", std::move(scheduled)},
+          {"reports", texts_of_reports(found[cases_result], user.name)},
           {"decisions", decisions_in(found[cases_result], user.name)}};
   if (auto box = first_in<record::mailbox>(found[mailbox_result]))
     data.update({{"title", box->title},

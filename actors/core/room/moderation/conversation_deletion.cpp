@@ -13,9 +13,9 @@ namespace parley::core::conversation_deletion {
 
 namespace {
 
-/// Kinds of rows (schema/keys.hpp) that stay.
-constexpr std::string_view kept_of_rooms = "sW";
-constexpr std::string_view kept_of_chats = "sWmG";
+/// Kinds of rows (schema/keys.hpp) that stay. Waiting events, such as votes, are still delivered.
+constexpr std::string_view kept_of_rooms = "sWV";
+constexpr std::string_view kept_of_chats = "sWVmG";
 
 template <class Map, class Is>
 std::vector<user_id> users_of(const Map& all, Is is) {
@@ -53,8 +53,8 @@ void begin(room_state& room, room_log& log, const waiting_request& x) {
   order.ordered = {as_confirmer(room.id)};
   auto& row = *room.conversation;
   row.deletion = order.version;
-  row.first = room.head + 1;
-  row.first_time = nothing_left;
+  row.first = room.head; // Else webhooks would report this record as lost.
+  row.first_time = room.last_time;
   row.gone = room.ordinal;
   log.note_row_change();
   log.put_conversation();
@@ -79,7 +79,9 @@ void end_memberships(room_state& room, room_log& log) {
                         room.conversation->kind,
                         {}};
     for (auto user : some) {
-      auto& told = news.members.emplace_back(listed_as(room, user, std::string{deleted_name}));
+      auto title = room.is_direct() ? room.members.find(room.other_than(user))->name
+                                    : std::string{deleted_name};
+      auto& told = news.members.emplace_back(listed_as(room, user, title));
       told.left = std::max(room.head, told.joined);
     }
     log.put_outbox({std::move(news), {}, 0});

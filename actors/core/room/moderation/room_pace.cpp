@@ -36,7 +36,10 @@ bool room_pace::takes_turn(const waiting_request& x) {
   return true;
 }
 
+/// The copies of a broadcast would use up the quota for as long as they are delivered.
 bool room_pace::is_within_quota(const waiting_request& x) {
+  if (x.confirms.version != 0)
+    return true;
   auto wait = room_.tenant_policy.take_message(room_.now.steady).count();
   if (wait != 0)
     log_.postpone(
