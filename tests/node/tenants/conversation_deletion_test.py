@@ -82,7 +82,7 @@ class ConversationDeletion(OwnNode):
         chat, last = self.fill(f"@{self.agent.name}")
         phone.frame(lambda x: x.get("message", {}).get("seq") == last)
         self.delete(chat)
-        phone.frame(lambda x: chat in x.get("conversations", {}).get("removed", []))
+        wait_for(lambda: not self.listed(self.customer.token))
         phone.tell("ack", cursors=[{"conversation": chat, "seq": last}])
         phone.ask("conversations")
         self.assertEqual([x for x in phone.frames if "error" in x or "(deleted)" in str(x)], [])

@@ -101,6 +101,7 @@ class Erasure(OwnNode):
         route = f"users/{ada.id}/erasure"
         asked = self.does(desk, f"POST {route}", status=202)
         self.assertEqual(asked["state"], "pending")
+        wait_for(lambda: self.audited("erase-user"))
         self.refused("wrong_credentials", ada.token, "GET me")
         self.restart()
         done = wait_for(lambda: (x := self.does(desk, f"GET {route}"))["state"] == "erased" and x)
@@ -111,7 +112,6 @@ class Erasure(OwnNode):
         self.assertEqual(self.does(bob.token, f"GET conversations/{room}/messages/{seq}/file"),
                          b"a shared file")
         self.assertEqual(self.does(self.key, f"GET tenants/{desk.tenant}/usage")["users"], 1)
-        self.assertTrue(self.audited("erase-user"))
         self.restart()
 
     def test_a_repeat_purges_the_evidence_of_a_deleted_case(self):

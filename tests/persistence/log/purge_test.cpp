@@ -92,7 +92,7 @@ struct purge_fixture : logged_fixture {
 
 BOOST_FIXTURE_TEST_SUITE(purge_test, purge_fixture)
 
-/// `PARLEY_MEGABYTES=1000` gives the figure of docs/operate/moderation.md.
+/// `PARLEY_MEGABYTES=1000` tests the promise of docs/operate/moderation.md.
 BOOST_DATA_TEST_CASE(erasing_one_message_writes_a_small_part_of_the_store, row_sizes) {
   auto bytes = from_environment("PARLEY_MEGABYTES", 128) * 1'000'000;
   begin();

@@ -126,15 +126,22 @@ bool retention_line::owes_reclaiming() const noexcept {
   return std::max<seq_t>(reclaimed_, 1) < room_.first();
 }
 
-/// The next page, unless the disk is busy with earlier ones.
+/// The next page, unless the disk is busy with earlier ones. A read would miss messages that a
+/// deletion has taken out of view before they are durable.
 void retention_line::reclaim() {
-  if (reclaiming_ || !owes_reclaiming() || room_.failed() || log_.is_busy())
+  if (reclaiming_ || !owes_reclaiming() || room_.failed() || log_.is_busy()
+      || room_.first() > room_.committed_head + 1)
     return;
   reclaiming_ = true;
   auto from = std::max<seq_t>(reclaimed_, 1);
   reads_.look_up(
     {{keys::messages(room_.id, from, room_.first() - 1), limits::page_rows, limits::page_bytes}},
-    [this](const rows& found) { reclaim_page(found); });
+    [this, first = room_.first()](const rows& found) {
+      if (first == room_.first() || !found.results[0].empty())
+        return reclaim_page(found);
+      reclaiming_ = false; // The read has not covered what has expired meanwhile.
+      reclaim();
+    });
 }
 
 void retention_line::reclaim_page(const rows& found) {
