@@ -8,9 +8,9 @@ import type {
 
 /** The objects of an answer or a push that may be messages. */
 export function recordsIn(value: object): Message[] {
-  const { messages = [], conversations = [value as ListRow] } = value as Partial<HistoryPage & ListPage>;
-  return [value as Message, ...messages, ...conversations.flatMap(x => x.last ?? []),
-    ...conversations.flatMap(x => x.preview ?? [])];
+  const { messages, conversations = [value as ListRow] } = value as Partial<HistoryPage & ListPage>;
+  return [value as Message, ...messages?.length ? messages : [], // In `usage` it is a number.
+    ...conversations.flatMap(x => x.last ?? []), ...conversations.flatMap(x => x.preview ?? [])];
 }
 
 /** Removes the last line of a text, which stands for the attachments in clients that cannot show them. */
