@@ -44,6 +44,8 @@ interface Events {
   conversation: ConversationInfo;
   /** A conversation's row of the list has changed, for any reason. */
   change: Conversation;
+  /** A conversation has left the device's list, as after its deletion. It has no `info` then, and its views reload. */
+  removed: Conversation;
   /** The user's rights have changed. */
   can: readonly string[] | undefined;
   contact: Contact;
@@ -169,6 +171,12 @@ export class ChatCore extends Emitter<Events> {
       && this.#onMessage(message, false));
     tabs.on("entry", entry => entry.refused && this.emit("refused", entry));
     tabs.on("info", info => this.conversation(info.conversation).update(info));
+    tabs.on("removed", id => {
+      const conversation = this.conversation(id);
+      conversation.forget();
+      conversation.reconnected(); // It may return, as a direct chat does with its next message.
+      this.emit("removed", conversation);
+    });
     tabs.on("revised", id => this.conversation(id).views().forEach(view => view.renew()));
     tabs.on("skipped", ([id]) => this.conversation(id).views().forEach(view => view.reset()));
     tabs.on("missed", () => {

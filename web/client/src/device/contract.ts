@@ -58,6 +58,8 @@ export interface DeviceEvents {
   skew: number;
   /** A row of the list has changed. */
   info: ConversationInfo;
+  /** The row of this conversation has left the list. */
+  removed: string;
   /** Messages of this conversation may have changed while the device was away. */
   revised: string;
   /** The records up to this seq will not come, because of the option `maxBacklog`. */

@@ -90,8 +90,10 @@ export class Device {
     });
     const list = this.#list = new ConversationList(session, rows, (id, row, before) => {
       this.#cache.setRow(id, row, before);
-      if (row ?? before) // A row that was removed comes once more, as a hidden one, so that open lists drop it.
-        emit("info", row ?? { ...before!, hidden: true, last: undefined });
+      if (row)
+        emit("info", row);
+      else
+        emit("removed", id);
     });
     this.#cache =
       new Cache(session, store, writer, size, list, this.#receiver, (member, fields) => this.request(member, fields));

@@ -108,6 +108,7 @@ export class LiveList {
         this.#changed(false);
       }),
       this.#chat.on("state", ({ code }) => code === "logged_out" && this.#forget()),
+      this.#chat.on("removed", () => this.#changed()),
       this.#chat.on("forgot", () => {
         this.#isCurrent = false;
         this.#changed();

@@ -194,10 +194,8 @@ export class Room extends Observable {
       conversation.on("can", this.changed),
       chat.on("can", this.changed),
       chat.on("state", this.#loadSoon),
-      chat.on("forgot", () => {
-        this.#lastEvent = 0;
-        Object.assign(this, { pins: [], members: [], announcement: "", isDissolved: false }).changed();
-      }),
+      chat.on("forgot", () => this.#forget()),
+      chat.on("removed", removed => removed === conversation && this.#forget()),
       chat.on("logged", entry => entry.conversation === conversation.id && this.#loadSoon()),
       chat.on("refused", entry => entry.refused?.code === "muted" && this.#loadSoon()),
       chat.on("contact", ({ name }) => name === conversation.peer && void conversation.loadMembers()),
@@ -238,6 +236,12 @@ export class Room extends Observable {
         Object.assign(this, { details: page, announcement, members, me: members.find(x => x.name === chat.user) });
     }
     this.changed();
+  }
+
+  #forget(): void {
+    this.#lastEvent = 0;
+    ++this.#pinLoads;
+    Object.assign(this, { pins: [], members: [], announcement: "", isDissolved: false }).changed();
   }
 
   #onNewRecord(): void {
