@@ -2,6 +2,7 @@ import type { Scenario } from "../scenario.js";
 import { cache } from "./cache.js";
 import { catchUp } from "./catch_up.js";
 import { comingBack } from "./coming_back.js";
+import { deletion } from "./deletion.js";
 import { device } from "./device.js";
 import { growing } from "./growing.js";
 import { identity } from "./identity.js";
@@ -18,5 +19,5 @@ import { windows } from "./windows.js";
 
 export const scenarios: Scenario[] = [
   ...sending, ...sealed, ...receiving, ...restores, ...views, ...policy, ...disappearing, ...growing, ...comingBack,
-  ...device, ...identity, ...cache, ...catchUp, ...olderNode, ...outbox, ...windows, ...life,
+  ...device, ...identity, ...cache, ...catchUp, ...deletion, ...olderNode, ...outbox, ...windows, ...life,
 ];
