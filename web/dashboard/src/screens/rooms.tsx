@@ -19,6 +19,8 @@ interface Listed {
   keep_seconds: number;
   keep_messages: number;
   dissolved: boolean;
+  /** An older node has none. */
+  key?: string;
   tenant?: string;
 }
 
@@ -35,10 +37,11 @@ function AllRooms({ query: { containing, tenant, after } }: Route) {
   const found = useAnswer<{ rooms: Listed[]; next?: string }>(`rooms${queryOf({ containing, tenant, after })}`);
   return <>
     <Heading title="Rooms"><a href={hrefOf("actors", "", { kind: "room" })}>The busiest rooms</a></Heading>
-    <Query button="Search" fields={[["containing", "Title contains"], tenantField]} />
+    <Query button="Search" fields={[["containing", "Title or key contains"], tenantField]} />
     <Show of={found}>{({ rooms, next }) => <>
       <Table label="Rooms" rows={rooms} empty="No room on this page fits." columns={[
         { title: "Room", cell: x => <RoomLink id={x.id} /> },
+        rooms.some(x => x.key) && { title: "Key", cell: x => <bdi>{x.key || "–"}</bdi> },
         { title: "Title", cell: x => <bdi>{x.title}</bdi> },
         tenantColumn(rooms),
         { title: "Creator", cell: x => <UserLink name={x.creator} /> },

@@ -15,6 +15,8 @@ interface Listed {
   closed: boolean;
   created: number;
   last_seen: number;
+  /** An older node has none. */
+  app_id?: string;
   tenant?: string;
 }
 
@@ -30,6 +32,7 @@ function AllUsers({ query: { containing, tenant, after } }: Route) {
     <Show of={found}>{({ users, next }) => <>
       <Table label="Users" rows={users} empty="No user on this page fits." columns={[
         { title: "Name", cell: x => <UserLink name={x.name} /> },
+        users.some(x => x.app_id) && { title: "App id", cell: x => <bdi>{x.app_id || "–"}</bdi> },
         { title: "Display name", cell: x => <bdi>{x.display_name}</bdi> },
         tenantColumn(users),
         { title: "Kind", cell: x => x.closed ? "closed" : x.service ? "service" : "person" },
