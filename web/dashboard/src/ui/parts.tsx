@@ -86,6 +86,10 @@ export function UserLink({ name }: { name: string }) {
   return name ? <a href={hrefOf("users", name)}>{name}</a> : null;
 }
 
+export function TenantLink({ name }: { name: string }) {
+  return <a href={hrefOf("tenants", name)}><bdi>{name}</bdi></a>;
+}
+
 export function RoomLink({ id }: { id: string }) {
   return <a href={hrefOf("rooms", id)}><code>{id}</code></a>;
 }
