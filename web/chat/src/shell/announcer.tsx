@@ -53,6 +53,7 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
       alert?.({ author, text, conversation, seq, inSight });
     });
   }), [open]);
+  useLayoutEffect(() => chat.on("removed", () => setLines([])), []); // A line may be of that conversation.
   return (
     <div class="offscreen" role="log" aria-live="polite">{shown.map(line => <p key={line}>{line.text}</p>)}</div>
   );
