@@ -64,9 +64,8 @@ def configure() -> None:
 @contextlib.contextmanager
 def installation() -> Iterator[None]:
     """Installs Debian's packages, and those of npm, PyPI and Maven while the caller builds."""
-    lines = (ROOT / "tools/checks/packages.txt").read_text().splitlines()
     with phase("install"):
-        run("tools/install-packages", *(x for line in lines for x in line.split("#")[0].split()))
+        run("tools/install-packages", "tools/checks/packages.txt")
     configure()
     with subprocess.Popen(INSTALLERS, shell=True) as installers:
         yield
