@@ -5,6 +5,10 @@ project(parley VERSION 0.5.0 LANGUAGES C CXX)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# As on amd64, so that both compute the same from the same bytes.
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
+  add_compile_options(-fsigned-char)
+endif()
 
 # What the client library needs. A project that fetches this one gets nothing else.
 find_package(Threads REQUIRED)

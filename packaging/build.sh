@@ -1,25 +1,33 @@
 #!/bin/sh
 # Makes the Debian packages, the tarball, the wheel and the npm package of the server for this
-# release of Debian, in build-packages/.
+# release of Debian, in build-packages/. The Dockerfile cross-compiles them by setting PARLEY_ARCH.
 set -eu
 cd "$(dirname "$0")/.."
-tools/install-packages build-essential debhelper git lintian patchelf python3-wheel
+tools/install-packages packaging/packages.txt
+arch=${PARLEY_ARCH:-$(dpkg --print-architecture)}
 
 # dpkg-buildpackage writes into its source tree and beside it, so it gets a copy.
 out=$PWD/build-packages
 mkdir -p "$out/source"
 find "$out" "$out/source" -mindepth 1 -maxdepth 1 ! -name source ! -name 'obj-*' -exec rm -r {} +
-git ls-files -z | tar --create --null --files-from - | tar --extract --directory "$out/source"
+packaging/copy-sources.sh "$out/source"
 mv "$out/source/packaging/debian" "$out/source"
 
-PARLEY_COMMIT=$(git rev-parse --short=8 HEAD) # The copy has no history.
-export PARLEY_COMMIT
-
 # A later commit is an upgrade, and so is a later Debian.
-when=$(TZ=UTC git log -1 --format=%cd --date=format-local:%Y%m%d%H%M)
+if [ -e .git ]; then
+  PARLEY_COMMIT=$(git rev-parse --short=8 HEAD) # The copy has no history.
+  export PARLEY_COMMIT
+  when=$(TZ=UTC git log -1 --format=%cd --date=format-local:%Y%m%d%H%M)
+else
+  when=$(date --utc +%Y%m%d%H%M)
+fi
 sed -i "1s/)/+$when~deb$(cut -d . -f 1 /etc/debian_version))/" "$out/source/debian/changelog"
-(cd "$out/source" && dpkg-buildpackage --build=binary --no-sign --no-pre-clean)
+
+jobs=$(tools/jobs.sh)
+export DEB_BUILD_OPTIONS="nocheck ${DEB_BUILD_OPTIONS-}"
+(cd "$out/source" &&
+  dpkg-buildpackage --host-arch "$arch" --jobs="$jobs" --build=binary --no-sign --no-pre-clean)
 lintian --allow-root --fail-on error "$out"/parleyd_*.deb "$out"/*-clients_*.deb "$out"/lib*.deb
 packaging/tarball.sh "$out"
-[ "$(dpkg --print-architecture)" != amd64 ] || packaging/server/pack.sh "$out"
+packaging/server/pack.sh "$out"
 find "$out" -maxdepth 1 -name '*.deb' -o -name '*gz' -o -name '*.whl' | sort

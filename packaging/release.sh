@@ -1,13 +1,13 @@
 #!/bin/sh
 # Builds and checks all files of a release in build-release/, and publishes nothing. Needs root on
-# Debian for amd64. docs/internals/releasing.md explains the steps.
+# Debian, and builds for its architecture. docs/internals/releasing.md explains the steps.
 #
 #   packaging/release.sh            all steps
 #   packaging/release.sh STEP...    only these, with the files that are there
 set -eu
 umask 022
 cd "$(dirname "$0")/.."
-steps='packages libraries image check_libraries check_server check_image check_system list'
+steps='packages libraries image check_libraries check_server check_glibc check_image check_system list'
 out=$PWD/build-release
 suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 version=$(sed -n '1s/.*(\(.*\)).*/\1/p' packaging/debian/changelog)
@@ -31,6 +31,7 @@ image() {
 
 check_libraries() { tests/packaging/packed_libraries.sh "$out"; }
 check_server() { tests/packaging/server.sh "$suite" "$out"; }
+check_glibc() { tests/packaging/old_glibc.sh "$out"; }
 check_image() { tests/packaging/image_test.py "$image"; }
 check_system() { tests/packaging/system.sh "$suite" "$out"; }
 list() { packaging/list.sh "$out"; }
@@ -42,8 +43,8 @@ for step; do
 done
 [ "$(id -u)" = 0 ] || refuse 'the image and the bare systems need root'
 case $suite-$(uname -m) in
-  bookworm-x86_64 | trixie-x86_64) ;;
-  *) refuse 'this system is not Debian 12 or 13 for amd64' ;;
+  bookworm-x86_64 | trixie-x86_64 | bookworm-aarch64 | trixie-aarch64) ;;
+  *) refuse 'this system is not Debian 12 or 13 for amd64 or arm64' ;;
 esac
 if [ $# = 0 ]; then
   rm -rf "$out"

@@ -1,25 +1,37 @@
 #!/bin/sh
 # Makes a tarball of the packages in FOLDER, on the system that built them: the programs, and every
-# library that they need but the C library.
+# library that they need. launcher.sh decides whether they use its C library.
 set -eu
+here=$(realpath "$(dirname "$0")")
 cd "${1:?names no folder}"
-name=parley-$(dpkg-deb --field parleyd_*.deb Version)-linux-$(dpkg --print-architecture)
+arch=$(dpkg-deb --field parleyd_*.deb Architecture)
+name=parley-$(dpkg-deb --field parleyd_*.deb Version)-linux-$arch
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT
 dpkg-deb --extract parleyd_*.deb "$place"
 dpkg-deb --extract parleyd-clients_*.deb "$place"
 tree=$place/$name
-mkdir -p "$tree/lib"
-mv "$place/usr/bin" "$place/usr/share" "$tree"
+mkdir -p "$tree/bin" "$tree/lib/glibc"
+mv "$place/usr/bin" "$tree/libexec"
+mv "$place/usr/share" "$tree"
 cp -r /usr/share/common-licenses "$tree/share"
+documents=$tree/share/doc/parleyd
 
-for library in $(ldd "$tree"/bin/* | awk '$2 == "=>" { print $3 }' | sort -u); do
+loader=$(patchelf --print-interpreter "$tree/libexec/parleyd")
+cp "$loader" "$tree/bin/.parley-loader"
+libraries=$("$here/loaded-libraries.sh" "$tree"/libexec/*)
+for library in $libraries; do
   package=$(dpkg-query --search "*${library#/usr}" | sed -n '$s/:.*//p')
-  [ "$package" != libc6 ] || continue
-  cp "$library" "$tree/lib"
-  cp "/usr/share/doc/$package/copyright" "$tree/share/doc/parleyd/licenses/$package"
-  dpkg-query --show "$package" >>"$tree/share/doc/parleyd/libraries.txt"
+  if [ "$package" = libc6 ]; then cp "$library" "$tree/lib/glibc"; else cp "$library" "$tree/lib"; fi
+  cp "/usr/share/doc/$package/copyright" "$documents/licenses/$package"
+  dpkg-query --show "$package:$arch" >>"$documents/libraries.txt"
 done
-# shellcheck disable=SC2016  # The loader expands it. Unlike RUNPATH, it holds for libraries too.
-patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$tree"/bin/*
+sort --unique --output "$documents/libraries.txt" "$documents/libraries.txt"
+
+for program in "$tree"/libexec/*; do
+  # shellcheck disable=SC2016  # The loader expands it. Unlike RUNPATH, it holds for libraries too.
+  patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$program"
+  sed "s/@PROGRAM@/${program##*/}/; s/@ARCH@/$arch/" "$here/launcher.sh" >"$tree/bin/${program##*/}"
+done
+chmod 755 "$tree"/bin/*
 tar --create --gzip --owner 0 --group 0 --file "$name.tar.gz" --directory "$place" "$name"

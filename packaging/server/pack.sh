@@ -5,20 +5,26 @@ set -eu
 umask 022
 templates=$(realpath "$(dirname "$0")")
 out=$(realpath "${1:?names no folder}")
-version=$(basename "$out"/parley-*-linux-amd64.tar.gz | sed 's/^parley-\([0-9.]*\).*/\1/')
-glibc_minor=$(getconf GNU_LIBC_VERSION | cut -d . -f 2)
+tarball=$(echo "$out"/parley-*-linux-*.tar.gz)
+version=$(basename "$tarball" | sed 's/^parley-\([0-9.]*\).*/\1/')
+case $tarball in
+  *-amd64.tar.gz) for_pip=x86_64 for_npm=x64 ;;
+  *-arm64.tar.gz) for_pip=aarch64 for_npm=arm64 ;;
+  *) echo "pack: there are no packages for the architecture of $tarball" >&2 && exit 0 ;;
+esac
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT
 cd "$place"
 
-fill_in() { sed -i "s/@VERSION@/$version/; s/@GLIBC_MINOR@/$glibc_minor/" "$@"; }
+fill_in() { sed -i "s/@VERSION@/$version/; s/@PIP_CPU@/$for_pip/; s/@NPM_CPU@/$for_npm/" "$@"; }
 
-mkdir -p tarball files/bin files/lib
-tar --extract --strip-components 1 --directory tarball --file "$out"/parley-*-linux-amd64.tar.gz
-cp tarball/bin/parleyd tarball/bin/parleyctl files/bin
-for library in $(ldd tarball/bin/parleyd tarball/bin/parleyctl | grep -o 'tarball/bin/\.\./lib/[^ ]*'); do
-  ln -f "$library" files/lib
-done
+mkdir -p tarball files/bin files/libexec files/lib
+tar --extract --strip-components 1 --directory tarball --file "$tarball"
+cp tarball/bin/parleyd tarball/bin/parleyctl tarball/bin/.parley-loader files/bin
+cp tarball/libexec/parleyd tarball/libexec/parleyctl files/libexec
+libraries=$("$templates/../loaded-libraries.sh" tarball/libexec/parleyd tarball/libexec/parleyctl)
+echo "$libraries" | grep tarball/libexec/ | xargs ln --target-directory files/lib
+mv tarball/lib/glibc files/lib
 documents=tarball/share/doc/parleyd
 mv $documents/licenses files
 # Neither format has symbolic links.

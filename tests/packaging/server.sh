@@ -1,12 +1,14 @@
 #!/bin/sh
 # Tries the wheel and the npm package of a release on a bare Debian that has pip and npm, as a user
 # who has neither root nor the checkout. Needs root, mmdebstrap and systemd-container.
+# Packages for another architecture also need qemu-user-static, registered with the kernel.
 #
 #   tests/packaging/server.sh bookworm build-release
 set -eu
 suite=${1:?names no release of Debian} release=$(realpath "${2:?names no folder}")
 cd "$(dirname "$0")/../.."
-root=$(tests/packaging/root.sh "$suite" npm,python3-venv)
+arch=$(dpkg-deb --field "$release"/parleyd_*.deb Architecture)
+root=$(tests/packaging/root.sh "$suite" npm,python3-venv "$arch")
 place=$(mktemp -d)
 trap 'rm -rf --one-file-system "$place"' EXIT
 chmod 1777 "$place"

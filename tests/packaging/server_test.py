@@ -5,6 +5,7 @@ server.sh runs this file by itself on a bare system, where the ports of `parleyd
 """
 import json
 import os
+import platform
 import re
 import subprocess
 import sys
@@ -17,7 +18,7 @@ RELEASE = Path(sys.argv.pop(1)).resolve()
 [WHEEL] = RELEASE.glob("parley_server-*.whl")
 [NPM_PACKAGE] = RELEASE.glob("parley-server-*.tgz")
 VERSION = WHEEL.name.split("-")[1]
-GLIBC_MINOR = int(WHEEL.name.split("_")[-3])
+CPU = platform.machine()
 
 
 def run(*command: str | Path, succeeds: bool = True, **environment: str) -> str:
@@ -68,7 +69,11 @@ class Package(unittest.TestCase):
 
     def test_the_command_is_the_node_itself_so_a_kill_leaves_nothing(self) -> None:
         node, _ = self.start("url", "--fixture")
-        self.assertEqual(Path(f"/proc/{node.pid}/exe").readlink(), self.files / "bin/parleyd")
+        self.assertIn(f"{self.files}/libexec/parleyd", Path(f"/proc/{node.pid}/maps").read_text())
+
+    def test_it_uses_the_c_library_of_a_system_that_is_new_enough(self) -> None:
+        node, _ = self.start("url", "--fixture")
+        self.assertNotIn("/lib/glibc/", Path(f"/proc/{node.pid}/maps").read_text())
 
     def test_the_node_has_its_own_time_zones(self) -> None:
         ready = json.loads(self.start("url", "--fixture")[1])
@@ -80,9 +85,9 @@ class Package(unittest.TestCase):
 
     def test_it_has_exactly_the_libraries_that_its_programs_load_besides_glibc(self) -> None:
         glibc = {Path(x).name for x in run("dpkg-query", "--listfiles", "libc6").split()}
-        loaded = re.findall(r"(\S+) => ([^(\n]*)", run("ldd", *self.files.glob("bin/*")))
+        loaded = re.findall(r"(\S+) => ([^(\n]*)", run("ldd", *self.files.glob("libexec/*")))
         self.assertEqual({Path(x.strip()).resolve() for name, x in loaded if name not in glibc},
-                         set(self.files.glob("lib/*")))
+                         set(self.files.glob("lib/lib*")))
 
     def test_it_has_the_licences(self) -> None:
         self.assertIn("Apache License", (self.files / "LICENSE").read_text())
@@ -109,19 +114,18 @@ class Wheel(Package):
         return run(self.commands / "python", "-c", "import parley_server\n"
                    f"print(parley_server.program({name!r}))", succeeds=succeeds).strip()
 
-    def install_for(self, platform: str, succeeds: bool) -> str:
+    def install_for(self, system: str, succeeds: bool) -> str:
         return run(self.commands / "pip", "install", "--dry-run", "--no-index", "--no-deps",
-                   "--target", self.place / "x", "--platform", platform, WHEEL, succeeds=succeeds)
+                   "--target", self.place / "x", "--platform", system, WHEEL, succeeds=succeeds)
 
     def test_program_returns_the_executable_and_refuses_other_names(self) -> None:
         self.assertEqual(self.program("parleyd"), str(self.files / "bin/parleyd"))
         self.assertIn("not 'parley'", self.program("parley", succeeds=False))
 
     def test_pip_refuses_other_systems(self) -> None:
-        self.install_for(f"manylinux_2_{GLIBC_MINOR}_x86_64", succeeds=True)
-        for platform in (f"manylinux_2_{GLIBC_MINOR - 1}_x86_64", "musllinux_1_2_x86_64",
-                         f"manylinux_2_{GLIBC_MINOR}_aarch64", "macosx_14_0_x86_64", "win_amd64"):
-            self.assertIn("not a supported wheel", self.install_for(platform, succeeds=False))
+        self.install_for(f"manylinux_2_17_{CPU}", succeeds=True)
+        for system in (f"musllinux_1_2_{CPU}", "manylinux_2_17_s390x", "macosx_14_0_arm64"):
+            self.assertIn("not a supported wheel", self.install_for(system, succeeds=False))
 
 
 class NpmPackage(Package):
@@ -134,21 +138,17 @@ class NpmPackage(Package):
         cls.commands = cls.place / "node_modules/.bin"
         cls.files = cls.place / "node_modules/parley-server"
 
-    def test_npm_refuses_other_systems(self) -> None:
-        disguise = self.place / "disguise.cjs"
-        for key, value in (("arch", "arm64"), ("platform", "darwin")):
-            disguise.write_text(f"Object.defineProperty(process, {key!r}, {{ value: {value!r} }})")
-            self.assertIn("EBADPLATFORM", run(*self.install, self.place / "x", succeeds=False,
-                                              NODE_OPTIONS=f'--require "{disguise}"'))
-
-    def test_npm_refuses_an_older_glibc_and_another_c_library(self) -> None:
-        getconf = self.place / "getconf"
-        for answer in (f"echo glibc 2.{GLIBC_MINOR - 1}", "exit 1"):
-            getconf.write_text(f"#!/bin/sh\n{answer}\n")
-            getconf.chmod(0o755)
-            self.assertIn(f"needs glibc 2.{GLIBC_MINOR} or later",
-                          run(*self.install, self.place / "x", succeeds=False,
-                              PATH=f"{self.place}:{os.environ['PATH']}"))
+    def test_it_installs_on_a_mac_where_the_fixture_takes_the_image(self) -> None:
+        app = self.place / "mac"
+        app.mkdir()
+        (app / "mac.cjs").write_text('Object.defineProperty(process,"platform",{value:"darwin"})')
+        mac = f'--require "{app}/mac.cjs"'
+        run(*self.install, app, *RELEASE.glob("parley-chat-*.tgz"), NODE_OPTIONS=mac)
+        (app / "test.cjs").write_text('require("parley-chat/testing").startNode()')
+        (app / "docker").symlink_to("/bin/false")
+        said = run("node", app / "test.cjs", succeeds=False, NODE_OPTIONS=mac,
+                   PATH=f"{app}/node_modules/.bin:{app}:{os.environ['PATH']}")
+        self.assertRegex(said, f"docker run .* parley:{VERSION} ")
 
 
 if __name__ == "__main__":
