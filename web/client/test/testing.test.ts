@@ -1,9 +1,9 @@
 // The fixture of `parley-chat/testing`.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -98,6 +98,14 @@ suite("the fixture", () => Promise.all([parley.close(), other.close(), rm(folder
     await node.advance(0);
     await node.close();
     assert.ok(node.keys["shop/backend"] && !existsSync(node.dataDir));
+  });
+
+  it("runs the image without a server, and never pulls it", async () => {
+    const PATH = mkdtempSync(join(folder, "bin-"));
+    symlinkSync("/bin/false", join(PATH, "docker"));
+    const [version] = /[\d.]+/.exec(String(execFileSync("parleyd", ["--version"])))!;
+    await assert.rejects(startNode({ env: { PATH, HOOK: "x" } }),
+      new RegExp(`docker run .*--pull never .*-e HOOK parley:${version} `));
   });
 
   it("names the cause of a failed start", async () => {

@@ -1,10 +1,10 @@
 // Finds the server, and makes the command line of a test's node.
 
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { createServer, type AddressInfo } from "node:net";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, delimiter, dirname, join, resolve } from "node:path";
 
 export interface ServerOptions {
   /** The path of a setup file. */
@@ -23,14 +23,34 @@ export interface Command {
   published: { url?: string; operator_url?: string };
 }
 
-function installedServer(): string {
+const image = "parley:0.5.0";
+
+function installedPackage(): { program: string; runsHere: boolean } | undefined {
   for (const from of [resolve("package.json"), resolve(process.argv[1] ?? "")])
     try {
-      return join(dirname(createRequire(from).resolve("parley-server/package.json")), "bin/parleyd");
+      const file = createRequire(from).resolve("parley-server/package.json");
+      const { runsOn } = JSON.parse(readFileSync(file, "utf8")) as { runsOn?: string };
+      const runsHere = !runsOn || runsOn === `${process.platform}-${process.arch}`;
+      return { program: join(dirname(file), "bin/parleyd"), runsHere };
     } catch {
       continue;
     }
-  return "parleyd";
+  return undefined;
+}
+
+function installedServer(env: Record<string, string>): string[] {
+  const folders = (env.PATH ?? process.env.PATH ?? "").split(delimiter);
+  const isOnPath = (name: string) => folders.some(x => existsSync(join(x, name)) || existsSync(join(x, `${name}.exe`)));
+  const installed = installedPackage();
+  const program = installed?.program ?? "parleyd";
+  const engine = ["docker", "podman"].find(isOnPath);
+  if (!engine || (installed?.runsHere ?? isOnPath("parleyd")))
+    return [program];
+  // Only root can read the caller's folder under every engine.
+  return [engine, "run", "--rm", "-i", "--pull", "never", "--user", "0", "--security-opt", "label=disable",
+    "-p", "127.0.0.1:{port}:7710", "-p", "127.0.0.1:{operator_port}:7712", "-v", "{setup_dir}:/setup:ro", "-w", "/setup",
+    ...Object.keys(env).filter(name => name !== "PATH").flatMap(name => ["-e", name]),
+    image, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712"];
 }
 
 const wordsOf = (line = "") =>
@@ -44,11 +64,11 @@ async function twoFreePorts(): Promise<string[]> {
   return ports;
 }
 
-export async function commandFor({ setup, options = [], command }: ServerOptions): Promise<Command> {
+export async function commandFor({ setup, options = [], env = {}, command }: ServerOptions): Promise<Command> {
   const file = setup && resolve(setup);
   if (file && !existsSync(file))
     throw new Error(`the setup file ${file} does not exist`);
-  const given = command?.length ? command : wordsOf(process.env.PARLEYD_COMMAND) ?? [installedServer()];
+  const given = command?.length ? command : wordsOf(process.env.PARLEYD_COMMAND) ?? installedServer(env);
   const has = (name: string) => given.some(word => word.includes(`{${name}}`));
   const [port, operator_port] = await twoFreePorts();
   const values: Record<string, string | undefined> =

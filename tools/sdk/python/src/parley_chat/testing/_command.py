@@ -1,12 +1,16 @@
 """Finds the server, and makes the command line of a test's node."""
 
+import contextlib
 import importlib
 import os
 import re
+import shutil
 import socket
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
+
+_IMAGE = "parley:0.5.0"
 
 
 class Command(NamedTuple):
@@ -15,11 +19,20 @@ class Command(NamedTuple):
     """The addresses of the ports that it publishes. They replace those that the node prints."""
 
 
-def _installed_server() -> str:
-    try:
-        return str(importlib.import_module("parley_server").program("parleyd"))
-    except ModuleNotFoundError:
-        return "parleyd"
+def _installed_server(env: Mapping[str, str]) -> list[str]:
+    with contextlib.suppress(ModuleNotFoundError):
+        return [str(importlib.import_module("parley_server").program("parleyd"))]
+    found = next((x for x in ("parleyd", "docker", "podman")
+                  if shutil.which(x, path=env.get("PATH"))), "parleyd")
+    if found == "parleyd":
+        return [found]
+    # Only root can read the caller's folder under every engine.
+    return [found, "run", "--rm", "-i", "--pull", "never", "--user", "0",
+            "--security-opt", "label=disable",
+            "-p", "127.0.0.1:{port}:7710", "-p", "127.0.0.1:{operator_port}:7712",
+            "-v", "{setup_dir}:/setup:ro", "-w", "/setup",
+            *(word for name in env if name != "PATH" for word in ("-e", name)),
+            _IMAGE, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712"]
 
 
 def _words_of(line: str) -> list[str]:
@@ -34,11 +47,12 @@ def _two_free_ports() -> tuple[int, int]:
         return first.getsockname()[1], second.getsockname()[1]
 
 
-def command_for(setup: Path | None, options: Sequence[str], command: Sequence[str]) -> Command:
+def command_for(setup: Path | None, options: Sequence[str], command: Sequence[str],
+                env: Mapping[str, str]) -> Command:
     if setup and not setup.exists():
         raise FileNotFoundError(f"the setup file {setup} does not exist")
     given = ([str(x) for x in command] or _words_of(os.environ.get("PARLEYD_COMMAND", ""))
-             or [_installed_server()])
+             or _installed_server(env))
     port, operator_port = _two_free_ports()
     values = {"{port}": port, "{operator_port}": operator_port,
               "{setup_dir}": setup.parent if setup else Path.cwd()}

@@ -176,7 +176,8 @@ def start_node(*, setup: str | Path | None = None, users: Sequence[str] = (),
     rooms = rooms or {}
     _require_lists(users, options, command, *rooms.values())
     file = Path(setup).absolute() if setup else None
-    node = DevNode(start_server(lambda: command_for(file, options, command), env or {}))
+    variables = env or {}
+    node = DevNode(start_server(lambda: command_for(file, options, command, variables), variables))
     try:
         if tenant is not None:
             node = node.in_tenant(tenant)

@@ -68,7 +68,7 @@ class DevNode private constructor(private val shared: Shared, private val tenant
         /** Starts a node with new data on free ports. */
         fun start(): DevNode {
             require(setup?.exists() != false) { "the setup file $setup does not exist" }
-            val server = startServer(env) { Command(setup, options, command) }
+            val server = startServer(env) { Command(setup, options, command, env) }
             return runCatching {
                 val node = DevNode(Shared(server), tenant)
                 for (user in users) node.addUser(user)
