@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""An image of packaging/image.py runs as a container engine would run it: image_test.py IMAGE"""
+"""An image runs as a container engine would run it: image_test.py IMAGE
+
+IMAGE is an archive of packaging/image.py, or one in Docker's format of the Dockerfile's image.
+"""
 import json
 import os
 import pathlib
@@ -17,14 +20,17 @@ def output_of(*command: str | pathlib.Path) -> str:
     return subprocess.check_output(command, text=True)
 
 
+IS_OCI = "index.json" in output_of("tar", "-tf", IMAGE).split()
+
+
 class ImageTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls) -> None:
         place = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.bundle = place / "bundle"
         cls.runtime = ["runc", "--root", place / "state"]
-        output_of("skopeo", "copy", "--dest-oci-accept-uncompressed-layers", f"oci-archive:{IMAGE}",
-                  f"oci:{place}/layout:it")
+        output_of("skopeo", "copy", "--dest-oci-accept-uncompressed-layers",
+                  f"{'oci' if IS_OCI else 'docker'}-archive:{IMAGE}", f"oci:{place}/layout:it")
         output_of("umoci", "unpack", "--image", f"{place}/layout:it", cls.bundle)
         cls.spec = (cls.bundle / "config.json").read_text()
 
@@ -89,6 +95,7 @@ class ImageTest(unittest.TestCase):
         self.assertEqual(node.wait(30), 0)
         self.assertFalse((self.bundle / f"rootfs{ready['data_dir']}").exists())
 
+    @unittest.skipUnless(IS_OCI, "an engine names what it builds")
     def test_it_has_the_name_that_containerd_looks_for(self) -> None:
         index = json.loads(output_of("tar", "-xOf", IMAGE, "index.json"))
         self.assertRegex(index["manifests"][0]["annotations"]["io.containerd.image.name"],

@@ -5,6 +5,7 @@
 
 It saves the page's files in a temporary folder and runs its commands. Like a reader, it copies the
 key that the node prints, and names its own folder of the release. It needs no checkout.
+With --engine it follows the page as on a system that the server's packages do not fit.
 """
 import argparse
 import contextlib
@@ -88,6 +89,12 @@ def visit(site: str) -> None:
                                 Authorization=f"Bearer {login['name']}~{login['token']}"))
 
 
+def with_image(text: str, engine: str) -> str:
+    command = find(r"(?s)```sh\ndocker (run .*?)\n```", text).replace("\\\n", "")
+    text = re.sub(r" ~/parley/parley[-_]server\S+", "", text)
+    return re.sub(r"(?m)^    \$ \S+/parleyd --dev.*", f"    $ {engine} {command}", text)
+
+
 def follow(text: str, release: Path, terminals: contextlib.ExitStack) -> None:
     key = site = output = ""
     for name, content, printed in STEP.findall(text):
@@ -96,7 +103,7 @@ def follow(text: str, release: Path, terminals: contextlib.ExitStack) -> None:
             continue
         print(f"$ {printed}", flush=True)
         command = re.sub(KEY, key, printed).replace("~/parley", shlex.quote(str(release)))
-        if "parleyd --dev" in command:
+        if " --dev " in command:
             await_free_ports()
             key = terminals.enter_context(terminal(command, KEY))
         elif re.search(KEY, command):
@@ -113,9 +120,12 @@ def main() -> None:
     parser.add_argument("page", type=Path)
     parser.add_argument("release", type=Path)
     parser.add_argument("way", choices=SECTIONS)
+    parser.add_argument("--engine", choices=("docker", "podman"))
     given = parser.parse_args()
     others = tuple(title for way, title in SECTIONS.items() if way != given.way)
     text = "\n".join(x for x in given.page.read_text().split("\n## ") if not x.startswith(others))
+    if given.engine:
+        text = with_image(text, given.engine)
     release = given.release.resolve()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("quickstart: terminated"))
     signal.signal(signal.SIGALRM, lambda *_: sys.exit("quickstart: the last command hangs"))
