@@ -1,0 +1,37 @@
+#!/bin/sh
+# Builds the Dockerfile on a local base, and tries its image, its packages, and ./run in a container.
+# Needs root. The files stay in build-containers/, and the images in Podman's store.
+set -eu
+cd "$(dirname "$0")/../.."
+tools/install-packages buildah containernetworking-plugins iproute2 iptables mmdebstrap nodejs npm \
+  podman python3-venv runc skopeo umoci
+PARLEY_BASE_IMAGE=$(tests/packaging/base_image.sh "$(dpkg --print-architecture)")
+export PARLEY_BASE_IMAGE BUILDAH_ISOLATION=chroot
+out=$PWD/build-containers
+image=parley:$(sed -n '1s/.*(\(.*\)).*/\1/p' packaging/debian/changelog)
+
+build() {
+  buildah build --layers --format docker --pull-never --build-arg BASE="$PARLEY_BASE_IMAGE" "$@" .
+}
+
+rm -rf "$out/packages" "$out/image.tar"
+mkdir -p "$out/clone"
+build --tag "$image"
+build --target packages --output "$out/packages"
+
+echo '== The image behaves like that of image.py'
+podman save --quiet --output "$out/image.tar" "$image"
+tests/packaging/image_test.py "$out/image.tar"
+
+for way in node python; do
+  echo "== The quickstart passes with the image and $way"
+  # Without /usr/local/bin, where a parleyd or a client of Docker may be.
+  PATH=/usr/sbin:/usr/bin tests/web/quickstart.py --engine podman docs/build/quickstart.md \
+    "$out/packages" $way
+done
+
+echo '== ./run uses a container where it cannot build'
+packaging/copy-sources.sh "$out/clone"
+podman build --target run --build-arg BASE="$PARLEY_BASE_IMAGE" "$out/clone" # While there is a network.
+unshare --net --mount tests/packaging/run_test.py "$out/clone"
+echo 'containers: passed'

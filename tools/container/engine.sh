@@ -1,0 +1,44 @@
+# shellcheck shell=sh
+# Finds Docker or Podman for the scripts of this folder, which also run with macOS's tools.
+#
+# A container sees the clone and the current directory at their own paths. Its build/ is the clone's
+# build-container/, so that the two never mix.
+root=$(cd "$(dirname "$0")/../.." && pwd -P)
+cd -P . || exit
+
+engine=
+for name in ${PARLEY_ENGINE:-docker podman}; do
+  if about=$("$name" info 2>/dev/null); then engine=$name && break; fi
+done
+if [ -z "$engine" ]; then
+  echo "Parley builds on Debian 12 and 13, or with libraft 0.22.1 and CAF 0.17.6, or in a container." >&2
+  echo "Install and start ${PARLEY_ENGINE:-Docker or Podman}, and run this again." >&2
+  exit 1
+fi
+
+# The caller owns what the container writes. To a rootless engine the caller is root.
+user=$(id -u):$(id -g)
+if echo "$about" | grep -Eq '^ *rootless(: true)?$'; then user=0:0; fi
+
+build_image() { # STAGE
+  "$engine" build --target "$1" --tag "parley-$1" \
+    ${PARLEY_BASE_IMAGE:+--build-arg "BASE=$PARLEY_BASE_IMAGE"} "$root" >&2
+}
+
+is_inside() { case $1/ in "$2"/*) ;; *) false ;; esac; } # PATH FOLDER
+
+contain() { # OPTIONS... IMAGE COMMAND...
+  mkdir -p "$root/build" "$root/build-container/home"
+  for name in $(env | sed -n 's/^\(PARLEY_[A-Z0-9_]*\)=.*/\1/p'); do
+    [ "$name" = PARLEY_ENGINE ] || set -- --env "$name" "$@"
+  done
+  is_inside "$PWD" "$root" || set -- --volume "$PWD:$PWD" "$@"
+  exec "$engine" run --rm --pull never --user "$user" --security-opt label=disable \
+    --volume "$root:$root" --volume "$root/build-container:$root/build" --workdir "$PWD" \
+    --env "HOME=$root/build/home" --env "USER=$(id -un)" "$@"
+}
+
+contain_with_terminal() { # OPTIONS... IMAGE COMMAND...
+  if [ -t 0 ] && [ -t 1 ]; then set -- --tty --env TERM "$@"; fi
+  contain --interactive "$@"
+}
