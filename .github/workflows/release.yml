@@ -1,4 +1,4 @@
-# Builds and checks a release, and publishes nothing: docs/internals/releasing.md.
+# Builds and checks a release for both architectures, and publishes nothing: docs/internals/releasing.md.
 name: Release
 
 on:
@@ -11,7 +11,13 @@ permissions:
 
 jobs:
   release:
-    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {arch: amd64, runner: ubuntu-24.04}
+          - {arch: arm64, runner: ubuntu-24.04-arm}
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 120
     container:
       image: buildpack-deps:bookworm-scm # Debian 12 with git.
@@ -26,3 +32,8 @@ jobs:
           GIT_CONFIG_COUNT: 1
           GIT_CONFIG_KEY_0: safe.directory
           GIT_CONFIG_VALUE_0: "*"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: parley-${{ matrix.arch }}
+          path: build-release/
+          if-no-files-found: error
