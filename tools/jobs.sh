@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints how many compilers may run at once: one for each core, as far as the memory allows.
 set -eu
-each=2560 # MiB. The largest source takes about that.
+each=3072 # MiB. The largest source takes almost that.
 
 free=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
 # A container may have less than its host.

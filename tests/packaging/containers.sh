@@ -1,13 +1,13 @@
 #!/bin/sh
 # Builds the Dockerfile on a local base, and tries its image, its packages, and ./run in a container.
-# Needs root. The files stay in build-containers/, and the images in Podman's store.
+# Needs root. The files stay in build-roots/containers/, and the images in Podman's store.
 set -eu
 cd "$(dirname "$0")/../.."
 tools/install-packages buildah containernetworking-plugins iproute2 iptables mmdebstrap nodejs npm \
   podman python3-venv runc skopeo umoci
 PARLEY_BASE_IMAGE=$(tests/packaging/base_image.sh "$(dpkg --print-architecture)")
 export PARLEY_BASE_IMAGE BUILDAH_ISOLATION=chroot
-out=$PWD/build-containers
+out=$PWD/build-roots/containers
 image=parley:$(sed -n '1s/.*(\(.*\)).*/\1/p' packaging/debian/changelog)
 
 build() {

@@ -77,12 +77,12 @@ class RunTest(unittest.TestCase):
         self.assertEqual(status_of(f"{chat}/v1/me", Origin="http://other.example.org"), 403)
 
         self.assertIn("0 connected", self.parleyctl("status"))
-        link = self.parleyctl("dashboard", "--print").split()[-1]
-        self.assertRegex(link, "^http://127.0.0.1:7712/")
+        [link] = [word for word in self.parleyctl("dashboard", "--print").split()
+                  if word.startswith("http://127.0.0.1:7712/")]
         self.assertEqual(status_of(link), 200)
         key = (self.app / "parley-data/admin.key").read_text().strip()
         self.assertEqual(
-            status_of("http://127.0.0.1:7712/v1/admin/status", Authorization=f"Bearer {key}"), 200)
+            status_of("http://127.0.0.1:7712/v1/status", Authorization=f"Bearer {key}"), 200)
 
         listening = subprocess.check_output(["ss", "-Hltn"], text=True).splitlines()
         self.assertEqual(sorted(line.split()[3] for line in listening),
