@@ -29,8 +29,9 @@ class ImageTest(unittest.TestCase):
         place = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.bundle = place / "bundle"
         cls.runtime = ["runc", "--root", place / "state"]
-        output_of("skopeo", "copy", "--dest-oci-accept-uncompressed-layers",
-                  f"{'oci' if IS_OCI else 'docker'}-archive:{IMAGE}", f"oci:{place}/layout:it")
+        source = (["--dest-oci-accept-uncompressed-layers", f"oci-archive:{IMAGE}"] if IS_OCI
+                  else [f"docker-archive:{IMAGE}"])
+        output_of("skopeo", "copy", *source, f"oci:{place}/layout:it")
         output_of("umoci", "unpack", "--image", f"{place}/layout:it", cls.bundle)
         cls.spec = (cls.bundle / "config.json").read_text()
 

@@ -72,19 +72,20 @@ class OldGlibc(unittest.TestCase):
         self.assertIn("listens for clients", node.stdout.readline() if node.stdout else "")
         return node
 
-    def test_this_system_is_too_old_for_the_programs_themselves(self) -> None:
+    def test_the_node_uses_its_own_c_library_here(self) -> None:
         self.assertEqual(os.confstr("CS_GNU_LIBC_VERSION"), "glibc 2.34")
         self.assertIn("/lib/glibc/libc.so", Path(f"/proc/{self.start().pid}/maps").read_text())
 
     def test_the_node_calls_a_host_by_its_name_and_trusts_the_systems_authorities(self) -> None:
         for host in ("dns.test", "hosts.test"):
-            node = self.start("--jwt-jwks", f"https://{host}/keys")
+            node = self.start("--jwt-jwks", f"https://{host}/keys",
+                              "--jwt-issuer", host, "--jwt-audience", "chat")
             while called.get(timeout=PATIENCE) != host:
                 continue
             node.terminate()
             self.assertEqual(node.wait(PATIENCE), 0)
 
-    def test_a_client_does_the_same(self) -> None:
+    def test_a_client_resolves_a_name_and_trusts_the_systems_authorities(self) -> None:
         self.start("--tls-cert", "test.pem", "--tls-key", "test.key")
         subprocess.run([self.programs / "parley", "--connect", "dns.test:7710", "--tls",
                         "--user", "ada", "register"],
