@@ -44,7 +44,7 @@ class RunTest(unittest.TestCase):
         (self.commands / "apt-cache").chmod(0o755)
         (release := self.place / "os-release").write_text("ID=ubuntu\nVERSION_CODENAME=noble\n")
         subprocess.run(["mount", "--bind", release, "/etc/os-release"], check=True)
-        self.addCleanup(subprocess.run, ["umount", "/etc/os-release"], check=True)
+        self.addCleanup(subprocess.check_call, ["umount", "/etc/os-release"])
 
     def call(self, *command: str | Path) -> subprocess.CompletedProcess[str]:
         return subprocess.run(command, cwd=self.app, env=os.environ | {"PATH": str(self.commands)},

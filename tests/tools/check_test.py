@@ -68,7 +68,7 @@ class ThisTree(unittest.TestCase):
     def test_each_file_of_tests_is_run_by_one_test(self):
         run = {path for x in self.tests for path in x.files}
         by_hand = {f"tests/packaging/{x}_test.py"
-                   for x in ("controller", "helm", "image", "server")}
+                   for x in ("controller", "helm", "image", "old_glibc", "run", "server")}
         by_hand.add("web/native/hermes/engine.test.ts")  # In ./check --sdks.
         kinds = ["tests/*_test.cpp", "tests/*_test.py", "*.test.ts"]
         self.assertEqual([x for x in self.paths if changes.matches(x, kinds)
