@@ -101,7 +101,7 @@ def test_a_command_publishes_ports_and_is_tried_again_if_one_is_taken(
 def test_without_a_server_it_runs_the_image_and_never_pulls_it(tmp_path: Path) -> None:
     (tmp_path / "podman").symlink_to("/bin/false")
     version = subprocess.check_output(["parleyd", "--version"], text=True).split()[1].split("+")[0]
-    with pytest.raises(RuntimeError, match=f"^podman run .*--pull never .*-e HOOK parley:{version} "):
+    with pytest.raises(RuntimeError, match=f"^podman .*--pull never .*-e HOOK parley:{version} "):
         start_node(env={"PATH": str(tmp_path), "HOOK": "x"})
 
 

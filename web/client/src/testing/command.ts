@@ -48,7 +48,8 @@ function installedServer(env: Record<string, string>): string[] {
     return [program];
   // Only root can read the caller's folder under every engine.
   return [engine, "run", "--rm", "-i", "--pull", "never", "--user", "0", "--security-opt", "label=disable",
-    "-p", "127.0.0.1:{port}:7710", "-p", "127.0.0.1:{operator_port}:7712", "-v", "{setup_dir}:/setup:ro", "-w", "/setup",
+    "-p", "127.0.0.1:{port}:7710", "-p", "127.0.0.1:{operator_port}:7712",
+    "-v", "{setup_dir}:/setup:ro", "-w", "/setup",
     ...Object.keys(env).filter(name => name !== "PATH").flatMap(name => ["-e", name]),
     image, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712"];
 }
