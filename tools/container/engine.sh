@@ -5,6 +5,7 @@
 # build-container/, so that the two never mix.
 root=$(cd "$(dirname "$0")/../.." && pwd -P)
 cd -P . || exit
+unset DOCKER_DEFAULT_PLATFORM # The container runs what it compiles.
 
 engine=
 for name in ${PARLEY_ENGINE:-docker podman}; do
