@@ -11,7 +11,7 @@ the subjects `mail` besides, but no subject another one, except that inboxes car
 Each layer names the folders and libraries
 that it may include; std is free everywhere. A few files are let through by name, with the
 reason. And no actor includes another actor's header: what several share has no .cpp of its own,
-or is no actor: actors/threads, the loop over sockets, and the HTTP clients.
+or is no actor: actors/threads, the loop over sockets, the HTTP clients, and erasure rounds.
 
     tools/checks/includes.py              checks the tree
     tools/checks/includes.py --self-test  checks the checker
@@ -178,7 +178,7 @@ def is_actor_header(header: str, files: Container[str]) -> bool:
     return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
             and not header.startswith(("actors/webhooks/http_client", "actors/push/push_client",
                                        "actors/previews/preview_client", "actors/io/multiplexer",
-                                       "actors/io/socket_batch"))
+                                       "actors/io/socket_batch", "actors/storage/erasure_rounds"))
             and header.replace(".hpp", ".cpp") in files)
 
 
