@@ -18,7 +18,7 @@ struct key_span {
   std::string first;
   std::string last;
 
-  friend auto operator<=>(const key_span&, const key_span&) = default;
+  friend auto operator<=>(const key_span&, const key_span&) = default; // NOLINT
 };
 
 /// Compacts some keys through all levels, and as few others as it can. A file of an upper level

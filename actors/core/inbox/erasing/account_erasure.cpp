@@ -1,5 +1,6 @@
 #include "actors/core/inbox/erasing/account_erasure.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/limits/operators.hpp"
 

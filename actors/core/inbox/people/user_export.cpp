@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/user_export.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/people/exported_rows.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/client/content.hpp"
