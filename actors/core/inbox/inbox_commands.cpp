@@ -3,7 +3,7 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
-#include "schema/app_ids.hpp"
+#include "actors/core/timeline/shown_rows.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
