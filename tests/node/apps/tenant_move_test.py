@@ -68,7 +68,8 @@ class Moves(Transfers, Tenants):
         self.imports(lines, *words, key=bot)
         route = "GET conversations/key:desk/messages"
         self.assertEqual([self.within("south", f"{route}/{x['seq']}/file")
-                          for x in self.within("south", route)["messages"] if "file" in x], contents)
+                          for x in self.within("south", route)["messages"] if "file" in x],
+                         contents)
 
     def seen_by(self, who: User, labels: dict[str, str]) -> dict[str, Any]:
         result = {"me": self.does(who.token, "GET me")}

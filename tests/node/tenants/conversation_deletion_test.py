@@ -9,8 +9,6 @@ from webhook_receiver import wait_for
 
 
 class ConversationDeletion(OwnNode):
-    options = (*OwnNode.options, "--file-grace", "2")
-
     def setUp(self):
         super().setUp()
         self.desk = self.tenant()
@@ -37,6 +35,7 @@ class ConversationDeletion(OwnNode):
 
     def assert_word_leaves_the_disk(self):
         self.assertTrue(files_with(self.node, self.word))
+        self.node.options += ("--file-grace", "1")
         self.assertEqual(self.restart() & set("erqPN3"), set())
         wait_for(lambda: not [x for x in files_with(self.node, self.word) if x.startswith("files")])
         self.purge()

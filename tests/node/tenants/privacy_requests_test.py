@@ -51,7 +51,8 @@ class Export(OwnNode):
         self.does(ada.token, f"POST contacts/@{bob.name}/request", {"text": "her greeting"})
         self.does(reporter.token, "POST reports",
                   {"conversation": room, "seqs": seqs[:1], "reason": "spam", "text": "a complaint"})
-        self.does(ada.token, "POST reports", {"conversation": room, "reason": "spam", "text": "hers",
+        self.does(ada.token, "POST reports", {"conversation": room, "reason": "spam",
+                                              "text": "hers",
                                               "seqs": [self.send(bob.token, room, "rude")]})
         self.does(blocker.token, f"POST contacts/@{ada.name}/block")
         self.does(desk, f"PUT users/{ada.id}", {"locked": True})
@@ -71,7 +72,8 @@ class Export(OwnNode):
         self.assertEqual([x["sha256"] for y in data for x in y.get("files", [])],
                          [hashlib.sha256(b"her file").hexdigest()])
         self.assertEqual([x["user"] for y in data for x in y.get("contacts", [])], [bob.name])
-        self.assertLess({room, left}, {x["conversation"]["id"] for x in data if "conversation" in x})
+        self.assertLess({room, left},
+                        {x["conversation"]["id"] for x in data if "conversation" in x})
         self.assertEqual([x["text"] for y in data if "conversation" in y
                           for x in y["conversation"]["reports"]], ["hers"])
         for secret in blocker.name, "a complaint", ada.token.split("~")[1], "token", "password":

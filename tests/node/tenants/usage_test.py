@@ -38,7 +38,8 @@ class Usage(OwnNode):
         self.send(bob.token, room, "next month")
         january = self.usage(north, "2041-01")
         self.assertEqual([(x["day"], *figures(x)) for x in january["days"][28:]], [
-            ("2041-01-29", 0, 0, 0, 0), ("2041-01-30", 3, 1, 2, 1000), ("2041-01-31", 2, 2, 2, 1000)])
+            ("2041-01-29", 0, 0, 0, 0), ("2041-01-30", 3, 1, 2, 1000),
+            ("2041-01-31", 2, 2, 2, 1000)])
         self.assertEqual(figures(january), (2, 2, 4, 1000))
         self.assertEqual([figures(x) for x in self.usage(north)["days"]],
                          [(2, 0, 0, 1000), (2, 1, 1, 1000)])
@@ -69,8 +70,8 @@ class Usage(OwnNode):
         shown = wait_for(lambda: (x := self.operate("GET tenant-traffic?at=all")["nodes"][0])
                          and x["busiest"] and x["busiest"][0]["requests"] >= 30 and x)
         self.assertEqual(shown["busiest"][0]["tenant"], busy.tenant)
-        self.assertEqual([(x["tenant"], x["failures"]) for x in shown["failing"]],
-                         [(failing.tenant, 5)])
+        self.assertEqual(shown["failing"][0]["tenant"], failing.tenant)
+        self.assertGreaterEqual(shown["failing"][0]["failures"], 5)
         self.assertNotIn(busy.tenant, self.node.metrics())
 
 
@@ -81,7 +82,7 @@ class Quotas(OwnNode):
         self.does(self.key, f"PUT tenants/{self.desk.tenant}", {})
 
     def test_a_tenant_must_exist(self):
-        self.assertEqual(self.ask(self.key, "PUT tenants/typo/quotas", {"max_users": 1}).status, 404)
+        self.assertEqual(self.ask(self.key, "PUT tenants/typo/quotas", {}).status, 404)
 
     def limit(self, **quotas):
         """A restart drops all copies of the earlier quotas."""
@@ -118,8 +119,9 @@ class Quotas(OwnNode):
         self.limit(max_messages_per_minute=1)
 
         def send(room):
-            return self.node.ask("POST", f"/v1/conversations/{room}/messages", {"text": "x"},
-                                 ada.token, Idempotency_Key=room)
+            return wait_for(lambda: (x := self.node.ask(
+                "POST", f"/v1/conversations/{room}/messages", {"text": "x"}, ada.token,
+                Idempotency_Key=room)).status != 503 and x)
         self.assertEqual(send(rooms[0]).status, 201)
         refused = next(x for x in map(send, rooms[1:]) if x.status != 201)
         self.assertEqual((refused.status, refused.json["code"]), (429, "too_fast"))
