@@ -39,6 +39,7 @@ nav:
       - docs/use/devices.md
       - docs/build/permissions.md
       - docs/build/tenants.md
+      - docs/build/usage.md
       - docs/use/people.md
       - docs/build/rate-limits.md
   - Chat features:
