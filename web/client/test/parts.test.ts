@@ -135,3 +135,11 @@ test("the unread count is exact in every order in which rows and messages arrive
     assert.deepEqual([list.rows.get("c")!.unread, list.rows.get("c")!.last!.seq], [5, 7], order);
   }
 });
+
+test("a read mark leaves the messages unread that the cache does not have yet", () => {
+  const session = { identity: { user: "ada", exact: true } } as Session;
+  const list = new ConversationList(session, [], () => undefined);
+  list.update({ conversation: "c", head: 9, read: 2, unread: 7, mentions: 0, last: said(9) } as ListRow);
+  list.markRead("c", 4, [said(3), said(4)]);
+  assert.equal(list.rows.get("c")!.unread, 5);
+});

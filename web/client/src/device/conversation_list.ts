@@ -6,6 +6,8 @@ import { atTime, expiryOf, revised, tombstone } from "../wire/messages.js";
 import type { ConversationInfo, Gone, ListRow, Message } from "../wire/types.js";
 import type { Session } from "./session.js";
 
+type Mentioning = Extract<Message, { type: "message" }>;
+
 /** `row` is undefined if it was removed. */
 type OnChange = (id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined) => void;
 
@@ -66,16 +68,16 @@ export class ConversationList {
       this.doubtful.add(record.conversation);
   }
 
-  /** Shows a read mark that the node does not have yet. `cached` are the last records, or none. */
+  /** Shows a read mark that the node does not have yet. `cached` may lag behind the row, or be empty. */
   markRead(id: string, seq: number, cached: Message[]): void {
     const row = this.rows.get(id);
     if (!row)
       return;
     const read = Math.max(row.read, Math.min(seq, row.head));
-    const unread = Math.min(row.unread, row.head - read, cached.some(x => x.seq <= read)
-      ? cached.filter(x => x.seq > read && isInTimeline(x) && x.sender !== this.#session.identity.user).length
-      : row.unread);
-    this.#set({ ...row, read, unread, mentions: Math.min(row.mentions, unread), unread_from: undefined });
+    const unread = Math.min(row.unread, cached.some(x => x.seq <= read) && cached.some(x => x.seq === row.last?.seq)
+      ? cached.filter(x => isInTimeline(x) && x.sender !== this.#session.identity.user && x.seq > read).length
+      : row.head - read);
+    this.#set({ ...row, unread_from: undefined, read, unread, mentions: Math.min(row.mentions, unread) });
   }
 
   erase(id: string, seqs: number[], why: Gone["why"]): void {
@@ -114,11 +116,11 @@ export class ConversationList {
     row.head = x.seq;
     row.active = Math.max(row.active, x.time);
     row.hidden &&= !isInTimeline(x);
-    if (x.sender === user && x.type !== "event" && !x.apart && !row.unread) // Otherwise the node pushes the row.
+    if (x.type !== "event" && !x.apart && x.sender === user && !row.unread) // Otherwise the node pushes the row.
       row.read = x.seq;
-    if (x.type === "message" && isFromOther && x.seq > row.read) {
+    if (isFromOther && x.seq > row.read) {
       ++row.unread;
-      if (x.mention_all || x.mentions?.includes(user!)) {
+      if ((x as Mentioning).mention_all || (x as Mentioning).mentions?.includes(user!)) {
         ++row.mentions;
         this.doubtful.add(x.conversation); // The user's privacy settings and blocks decide whether it counts.
       }
