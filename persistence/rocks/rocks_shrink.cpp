@@ -1,20 +1,25 @@
 #include "persistence/rocks/rocks_shrink.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <rocksdb/db.h>
+#include <thread>
 
 namespace parley {
 
 namespace {
+
+constexpr unsigned most_passes = 4;
+constexpr std::chrono::milliseconds pause_between_passes{200};
 
 /// Files of level 0 overlap, so RocksDB may take all of them along with one.
 uint64_t bytes_to_rewrite(const rocksdb::LevelMetaData& level, const rocksdb::SstFileMetaData& x) {
   return level.level == 0 ? level.size : x.size;
 }
 
-rocksdb::Status rewrite_sorted_files(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family,
-                                     const std::function<uint64_t()>& free_bytes,
-                                     uint64_t untouched) {
+rocksdb::Status rewrite_idle_files(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family,
+                                   const std::function<uint64_t()>& free_bytes, uint64_t untouched,
+                                   bool& has_skipped) {
   rocksdb::CompactionOptions how;
   how.compression = rocksdb::kDisableCompressionOption; // The family's own.
   rocksdb::ColumnFamilyMetaData all;
@@ -24,11 +29,25 @@ rocksdb::Status rewrite_sorted_files(rocksdb::DB& db, rocksdb::ColumnFamilyHandl
       if (free_bytes() < untouched + bytes_to_rewrite(level, file))
         continue;
       auto done = db.CompactFiles(how, family, {file.name}, level.level);
-      // Another compaction has the file, or has replaced it.
-      if (!done.ok() && !done.IsAborted() && !done.IsInvalidArgument())
+      if (done.IsAborted() || done.IsInvalidArgument())
+        has_skipped = true; // Another compaction has the file, or has replaced it.
+      else if (!done.ok())
         return done;
     }
   return {};
+}
+
+/// Nothing may ask for another shrink, so files that were skipped get further passes.
+rocksdb::Status rewrite_sorted_files(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family,
+                                     const std::function<uint64_t()>& free_bytes,
+                                     uint64_t untouched) {
+  for (unsigned pass = 1;; ++pass) {
+    auto has_skipped = false;
+    auto done = rewrite_idle_files(db, family, free_bytes, untouched, has_skipped);
+    if (!done.ok() || !has_skipped || pass == most_passes)
+      return done;
+    std::this_thread::sleep_for(pause_between_passes * pass);
+  }
 }
 
 /// Large rows stand in files of their own, which go only once the rows that stay have moved out.

@@ -158,9 +158,10 @@ BOOST_AUTO_TEST_CASE(retention_frees_a_full_disk, *boost::unit_test::preconditio
   BOOST_TEST(node.stop() == 0);
   node_process keeping_less{disk.path / "data", {"--disk-reserve", "64", "--keep-messages", "10"}};
   ada.reconnect(keeping_less);
-  wait_until("it stores again", [&] {
-    return ada.refusal_of(ada.text("ada", "no room", ada.last_counter())) == ec::none;
-  });
+  wait_until(
+    "it stores again",
+    [&] { return ada.refusal_of(ada.text("ada", "no room", ada.last_counter())) == ec::none; },
+    6 * patience); // The pause between two shrinks is ten times as long as one.
 }
 
 // -- a disk that fails -----------------------------------------------------------------------
