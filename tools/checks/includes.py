@@ -82,7 +82,7 @@ EXCEPTIONS: list[tuple[str, set[str]]] = [
     (r"actors/core/web/json_input\.cpp", {"simdjson"}),
     (r"actors/core/web/compression\.cpp", {"isal", "zlib"}),
     (r"actors/core/web/credentials\.cpp", {"openssl"}),  # Base64.
-    (r"tools/parleyctl/commands/(check_web|health)\.cpp", {"httplib"}),
+    (r"tools/parleyctl/http_probe\.cpp", {"curl"}),
     (r"actors/webhooks/http_client_(transfer\.cpp|curl\.hpp)", {"curl"}),
     (r"actors/push/push_client_channel\.cpp", {"curl"}),
     (r"persistence/objects/s3_request\.cpp", {"curl"}),
@@ -154,7 +154,6 @@ LIBRARIES = {
     "tsl": r"tsl/",
     "raft": r"raft(/|\.h$)",
     "prometheus": r"prometheus/",
-    "httplib": r"httplib\.h",
     "toml": r"toml\+\+/",
     "curl": r"curl/",
     "posix": r"(sys|arpa|net|netinet|linux)/|\w+\.h$",

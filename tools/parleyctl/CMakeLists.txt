@@ -11,7 +11,7 @@ target_link_libraries(parley_ctl
   PRIVATE parley_cli parley_objects parley_render parley_sealing parley_signature parley_text
     parley_push parley_session parley_settings # `apply` checks a file as the node would.
     parley_room # `rescue` shows contacts as their chat would.
-    PkgConfig::CURSES PkgConfig::HTTPLIB)
+    PkgConfig::CURSES CURL::libcurl)
 
 add_executable(parleyctl main.cpp)
 target_link_libraries(parleyctl PRIVATE parley_ctl)

@@ -1,9 +1,9 @@
 #include "tools/parleyctl/commands/check_web.hpp"
 
 #include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/http_probe.hpp"
 
 #include <CLI/CLI.hpp>
-#include <httplib.h>
 
 #include <memory>
 #include <optional>
@@ -21,19 +21,10 @@ struct finding {
   std::string missing; ///< And what to do about it; empty: all is well.
 };
 
-/// What a node, or something before it, answered.
-struct probe_result {
-  int status = 0; ///< 0: nothing.
-  std::string text;
-};
-
 class visitor {
 public:
-  visitor(std::string url, double patience) : url_(std::move(url)), client_(url_) {
-    auto seconds = static_cast<time_t>(patience) + 1;
-    client_.set_connection_timeout(seconds);
-    client_.set_read_timeout(seconds);
-    client_.set_write_timeout(seconds);
+  visitor(std::string url, double patience) : url_(std::move(url)), timeout_(patience) {
+    // nop
   }
 
   std::vector<finding> look() {
@@ -41,24 +32,15 @@ public:
     std::vector<finding> result{{"reached", reached(first)}};
     if (!result.front().missing.empty())
       return result;
-    result.push_back({"pages", foreign(get({{"Origin", url_}}))});
+    result.push_back({"pages", foreign(get({"Origin: " + url_}))});
     result.push_back({"WebSocket", upgraded()});
     result.push_back({"uploads", uploaded()});
     return result;
   }
 
 private:
-  probe_result get(const httplib::Headers& fields) {
-    return said(client_.Get("/v1/limits", fields));
-  }
-
-  static probe_result said(const httplib::Result& x) {
-    if (x)
-      return {x->status, x->body};
-    if (x.error() == httplib::Error::SSLServerVerification)
-      return {0, "its certificate is not for this name, or is not signed by a CA that this "
-                 "machine trusts"};
-    return {0, "nobody answers: " + httplib::to_string(x.error())};
+  probe_result get(std::vector<std::string> headers) const {
+    return send_probe({url_ + "/v1/limits", timeout_, std::move(headers)});
   }
 
   static std::string reached(const probe_result& x) {
@@ -81,19 +63,11 @@ private:
   }
 
   std::string upgraded() {
-    int status = 0;
-    client_.Get(
-      "/v1/stream",
-      {{"Upgrade", "websocket"},
-       {"Connection", "Upgrade"},
-       {"Sec-WebSocket-Version", "13"},
-       {"Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ=="}},
-      [&status](const httplib::Response& x) {
-        status = x.status;
-        return false; // What follows is no HTTP any more.
-      },
-      [](const char*, size_t) { return false; });
-    if (status == 101)
+    auto x = send_probe({url_ + "/v1/stream",
+                         timeout_,
+                         {"Upgrade: websocket", "Connection: Upgrade", "Sec-WebSocket-Version: 13",
+                          "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ=="}});
+    if (x.status == 101)
       return {};
     return "the proxy must pass Upgrade (nginx: proxy_http_version 1.1; proxy_set_header Upgrade "
            "$http_upgrade; proxy_set_header Connection $connection_upgrade;)";
@@ -103,9 +77,16 @@ private:
   /// the node.
   std::string uploaded() {
     constexpr size_t bytes = 2 << 20;
-    auto x = said(client_.Put("/v1/files", std::string(bytes, 'x'), "application/octet-stream"));
+    auto put = [this](size_t sent) {
+      return send_probe(
+        {url_ + "/v1/files",
+         timeout_,
+         {"Content-Type: application/octet-stream", "Content-Length: " + std::to_string(bytes)},
+         std::string(sent, 'x')});
+    };
+    auto x = put(bytes);
     if (x.status == 0) // Refused and closed while the body was written: send its first byte only.
-      x = said(client_.Put("/v1/files", {{"Content-Length", std::to_string(bytes)}}, "x", ""));
+      x = put(1);
     if (x.status == 401)
       return {};
     if (x.status == 413)
@@ -114,7 +95,7 @@ private:
   }
 
   std::string url_;
-  httplib::Client client_;
+  double timeout_;
 };
 
 int run(const options& how, const std::string& url) {

@@ -1,10 +1,10 @@
 #include "tools/parleyctl/commands/health.hpp"
 
 #include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/http_probe.hpp"
 #include "tools/text/printable.hpp"
 
 #include <CLI/CLI.hpp>
-#include <httplib.h>
 
 namespace parley::ctl {
 
@@ -22,18 +22,14 @@ struct probe {
     if (how.node_text != options{}.node_text && at == probe{}.at)
       warn("health ignores --node, and asks " + at + "; name another node with --http");
     auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
-    httplib::Client client{(how.trust ? "https://" : "http://") + host + ":"
-                           + std::to_string(node->port)};
-    if (!how.authority.empty())
-      client.set_ca_cert_path(how.authority.c_str());
-    std::chrono::duration<double> patience{how.timeout};
-    client.set_connection_timeout(patience);
-    client.set_read_timeout(patience);
-    auto answer = client.Get(all ? "/readyz?all" : ready ? "/readyz" : "/healthz");
-    if (!answer)
+    auto origin = (how.trust ? "https://" : "http://") + host + ":" + std::to_string(node->port);
+    auto path = all ? "/readyz?all" : ready ? "/readyz" : "/healthz";
+    auto answer =
+      send_probe({.url = origin + path, .timeout = how.timeout, .ca_file = how.authority});
+    if (answer.status == 0)
       return fail(no_answer, at + " does not answer");
-    if (answer->status != 200)
-      return fail(failed, text::printable(answer->body.substr(0, answer->body.find('\n'))));
+    if (answer.status != 200)
+      return fail(failed, text::printable(answer.text.substr(0, answer.text.find('\n'))));
     std::string state = ready || all ? "ready" : "healthy";
     return how.json ? print(nlohmann::json{{state, true}}) : print(state + "\n");
   }
