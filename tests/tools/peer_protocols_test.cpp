@@ -3,7 +3,6 @@
 #include "tools/bench/peers/body.hpp"
 #include "tools/bench/peers/flights.hpp"
 #include "tools/bench/peers/resp.hpp"
-#include "tools/bench/peers/xml_piece.hpp"
 
 #include <memory>
 #include <string>
@@ -86,43 +85,6 @@ BOOST_AUTO_TEST_CASE(nothing_in_redis_has_an_end_too) {
   BOOST_TEST(resp::end_of_value("$-1\r\n", texts) == 5u);
   BOOST_TEST(resp::end_of_value("*-1\r\n", texts) == 5u);
   BOOST_TEST(texts.empty());
-}
-
-// -- XMPP ---------------------------------------------------------------------------
-
-BOOST_AUTO_TEST_CASE(a_stanza_ends_with_its_own_end_tag) {
-  std::string stanza = "<message to='a'><body>x</body><a><b/></a></message>";
-  auto found = xml::first_piece(stanza + "<r/>");
-  BOOST_TEST((found.what == xml::piece::stanza));
-  BOOST_TEST(found.begin == 0u);
-  BOOST_TEST(found.end == stanza.size());
-}
-
-BOOST_AUTO_TEST_CASE(a_stanza_that_is_cut_anywhere_is_not_whole) {
-  std::string stanza = "<iq id='>' type=\"'\"><bind/></iq>";
-  for (size_t i = 1; i < stanza.size(); ++i)
-    BOOST_TEST((xml::first_piece(stanza.substr(0, i)).what == xml::piece::incomplete));
-  BOOST_TEST((xml::first_piece(stanza).what == xml::piece::stanza));
-}
-
-BOOST_AUTO_TEST_CASE(the_start_of_the_stream_and_white_space_are_skipped) {
-  for (std::string x : {"<?xml version='1.0'?>", "<stream:stream id='1' version='1.0'>", "\n"}) {
-    auto found = xml::first_piece(x);
-    BOOST_TEST((found.what == xml::piece::skipped));
-    BOOST_TEST(found.end == x.size());
-  }
-}
-
-BOOST_AUTO_TEST_CASE(the_end_of_the_stream_is_told) {
-  BOOST_TEST((xml::first_piece("</stream:stream>").what == xml::piece::end_of_stream));
-}
-
-BOOST_AUTO_TEST_CASE(names_and_attributes_are_those_of_the_outermost_element) {
-  std::string_view stanza = "<a xmlns='x' h=\"12\"><b type='error'/></a>";
-  BOOST_TEST(xml::is(stanza, "a"));
-  BOOST_TEST(!xml::is("<auth/>", "a"));
-  BOOST_TEST(xml::attribute(stanza, "h") == "12");
-  BOOST_TEST(xml::attribute(stanza, "type").empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

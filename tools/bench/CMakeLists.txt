@@ -3,9 +3,6 @@
 add_executable(bench-apps app_clients/main.cpp)
 target_link_libraries(bench-apps PRIVATE parley_client)
 
-add_executable(bench-families families.cpp)
-target_link_libraries(bench-families PRIVATE parley_persistence CLI11::CLI11)
-
 add_executable(bench-floor floor/floor_chat.cpp floor/main.cpp)
 target_link_libraries(bench-floor PRIVATE parley_persistence parley_framing)
 

@@ -71,7 +71,7 @@ class Points:
             key = {"curve": self.name, "size": size, "run": run, "quick": args.quick}
             if not kept.find(**key, error=""):
                 words = [*self.words(size), "--warm", args.warm, "--seconds", args.seconds]
-                row = measure(lambda: self.kind(args.scratch, 0, self.server_cores(size)), words,
+                row = measure(lambda: self.kind(args.scratch, self.server_cores(size)), words,
                               self.generator_cores(size), args.wait)
                 say(self.name, size, f"run {run}:", row["error"] or f"{row['rate']:,.0f}/s")
                 kept.add(key, {**row, "size": size})
@@ -111,7 +111,7 @@ class Stored:
         key = {"curve": self.name, "run": run, "quick": args.quick}
         if kept.find(**key, error=""):
             return
-        server = Parley(args.scratch, 0, core_for("server"))
+        server = Parley(args.scratch, core_for("server"))
         self.loads = 0
         rows: list[Row] = []
         try:

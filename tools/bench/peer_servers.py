@@ -4,8 +4,6 @@ pinned, killed, started again and ended, each by its process id.
 What `acknowledged` says is what an acknowledgement of that server means with these
 settings: a rate without it says nothing.
 """
-import getpass
-import glob
 import os
 import shutil
 import signal
@@ -22,7 +20,6 @@ from programs import built
 CONF = os.path.join(os.path.dirname(os.path.abspath(__file__)), "peers", "conf")
 PATIENCE = 120  # Seconds to start in.
 GRACE = 20  # Seconds to end in.
-DOMAIN = "localhost"
 PASSWORD = "p"
 
 Core = int | str | None  # As taskset has them: 0 or "0,1"; None for any.
@@ -46,9 +43,7 @@ class Server:
     survives_power_cut = False
     acknowledged = ""
 
-    def __init__(self, scratch: str, users: int, core: Core = None) -> None:
-        self.scratch = scratch
-        self.users = users
+    def __init__(self, scratch: str, core: Core = None) -> None:
         self.core = core
         self.directory = tempfile.mkdtemp(prefix=self.name + "-", dir=scratch)
         self.data = os.path.join(self.directory, "data")
@@ -150,13 +145,12 @@ class Server:
                   ",".join(map(str, self.pids())), "--data-dir", self.data, *self.options()]
         return result + (["--mode", self.mode] if self.mode else [])
 
-    def fill_in(self, template: str, target: str | None = None, **more: str) -> str:
+    def fill_in(self, template: str) -> str:
         """A file of settings from conf/, with this run's places."""
         with open(os.path.join(CONF, template)) as file:
             text = string.Template(file.read()).substitute(
-                directory=self.directory, data=self.data, port=self.port,
-                user=getpass.getuser(), **more)
-        path = os.path.join(self.directory, target or template)
+                directory=self.directory, data=self.data, port=self.port)
+        path = os.path.join(self.directory, template)
         with open(path, "w") as file:
             file.write(text)
         return path
@@ -208,24 +202,6 @@ class Floor(Server):
 
     def options(self) -> list[str]:
         return ["--service-token", os.path.join(self.directory, "token")]
-
-
-class Mosquitto(Server):
-    name = "mosquitto"
-    package = "mosquitto"
-    protocol = "mqtt"
-    acknowledged = "in memory; a file every 30 minutes and at the end"
-
-    def prepare(self) -> None:
-        accounts = os.path.join(self.directory, "accounts")
-        with open(accounts, "w") as file:
-            file.writelines(f"u{i}:{PASSWORD}\n" for i in range(self.users))
-        os.chmod(accounts, 0o600)
-        subprocess.run(["mosquitto_passwd", "-U", accounts], check=True)
-        self.fill_in("mosquitto.conf")
-
-    def command(self) -> list[str]:
-        return ["mosquitto", "-c", os.path.join(self.directory, "mosquitto.conf")]
 
 
 class Nats(Server):
@@ -284,133 +260,6 @@ class NatsJsDurableSync(Synchronous, NatsJsDurable):
     acknowledged = "every write synchronous; a durable consumer for each user"
 
 
-class Ejabberd(Server):
-    name = "ejabberd"
-    package = "ejabberd"
-    protocol = "xmpp"
-    acknowledged = "routed; for users who are away in Mnesia, not synced"
-    more_modules = ""
-
-    def prepare(self) -> None:
-        self.fill_in("ejabberd.yml", more_modules=self.more_modules)
-        shutil.copy(os.path.join(CONF, "inetrc"), self.directory)
-        accounts = os.path.join(self.scratch, f"{self.name}-accounts-{self.users}")
-        if not os.path.isdir(accounts):
-            self.register_all()
-            shutil.copytree(self.data, accounts)
-            return
-        shutil.rmtree(self.data)
-        shutil.copytree(accounts, self.data)
-
-    def register_all(self) -> None:
-        made = (f'[ok = ejabberd_auth:try_register(<<"u", (integer_to_binary(I))/binary>>, '
-                f'<<"{DOMAIN}">>, <<"{PASSWORD}">>) || I <- lists:seq(0, {self.users - 1})], '
-                'mnesia:sync_log(), init:stop().')
-        with open(self.log, "ab") as log:
-            subprocess.run([*self.command(), "-eval", made], check=True, stdin=subprocess.DEVNULL,
-                           stdout=log, stderr=log, cwd=self.directory, timeout=PATIENCE,
-                           env={**os.environ, **self.environment()})
-
-    def command(self) -> list[str]:
-        """What ejabberdctl runs, but for the other user and the node's name."""
-        return ["erl", "-noinput", "+K", "true", "+P", "250000", "-mnesia", "dir",
-                f'"{self.data}"', "-s", "ejabberd"]
-
-    def environment(self) -> dict[str, str]:
-        ebin = next(x for x in files_of(self.package) if x.endswith("/ebin"))
-        return {"EJABBERD_CONFIG_PATH": os.path.join(self.directory, "ejabberd.yml"),
-                "EJABBERD_LOG_PATH": os.path.join(self.directory, "ejabberd.log"),
-                "ERL_LIBS": os.path.dirname(os.path.dirname(ebin)),
-                "ERL_INETRC": os.path.join(self.directory, "inetrc"),
-                "ERL_CRASH_DUMP_BYTES": "0", "ERL_MAX_PORTS": "32000",
-                "HOME": self.directory}
-
-
-class EjabberdMam(Ejabberd):
-    name = "ejabberd-mam"
-    acknowledged = "routed and archived in Mnesia, not synced"
-    more_modules = "  mod_mam:\n    default: always\n    db_type: mnesia\n"
-
-
-class Prosody(Server):
-    name = "prosody"
-    package = "prosody"
-    protocol = "xmpp"
-    acknowledged = "routed; for users who are away written to a file, not synced"
-
-    def prepare(self) -> None:
-        self.fill_in("prosody.cfg.lua")
-        accounts = os.path.join(self.data, DOMAIN, "accounts")
-        os.makedirs(accounts)
-        for i in range(self.users):
-            with open(os.path.join(accounts, f"u{i}.dat"), "w") as file:
-                file.write(f'return {{\n\t["password"] = "{PASSWORD}";\n}};\n')
-
-    def command(self) -> list[str]:
-        return ["prosody", "--config", os.path.join(self.directory, "prosody.cfg.lua"), "-F"]
-
-
-class Rabbit(Server):
-    name = "rabbit"
-    package = "rabbitmq-server"
-    protocol = "mqtt"
-    acknowledged = "routed to durable queues; not known to be synced"
-
-    def __init__(self, scratch: str, users: int, core: Core = None) -> None:
-        super().__init__(scratch, users, core)
-        self.names_port = free_port()
-        self.names: subprocess.Popen[bytes] | None = None  # Erlang's own directory of names.
-
-    def prepare(self) -> None:
-        self.fill_in("rabbitmq.conf")
-        self.fill_in("rabbitmq_plugins")
-        with open(os.path.join(self.directory, "env.conf"), "w") as file:
-            file.write('SERVER_ADDITIONAL_ERL_ARGS="-kernel inet_dist_use_interface {127,0,0,1}"\n')
-        self.names = subprocess.Popen(["epmd", "-address", "127.0.0.1", "-port",
-                                       str(self.names_port)], stdin=subprocess.DEVNULL)
-
-    def command(self) -> list[str]:
-        return glob.glob("/usr/lib/rabbitmq/lib/rabbitmq_server-*/sbin/rabbitmq-server")[-1:]
-
-    def environment(self) -> dict[str, str]:
-        at = self.directory
-        return {"RABBITMQ_NODENAME": f"peer{self.port}@localhost",
-                "RABBITMQ_MNESIA_BASE": self.data, "RABBITMQ_LOG_BASE": os.path.join(at, "logs"),
-                "RABBITMQ_CONFIG_FILE": os.path.join(at, "rabbitmq.conf"),
-                "RABBITMQ_ENABLED_PLUGINS_FILE": os.path.join(at, "rabbitmq_plugins"),
-                "RABBITMQ_CONF_ENV_FILE": os.path.join(at, "env.conf"),
-                "RABBITMQ_PID_FILE": os.path.join(at, "pid"),
-                "ERL_EPMD_PORT": str(self.names_port), "ERL_EPMD_ADDRESS": "127.0.0.1",
-                "HOME": at}
-
-    def start(self) -> None:
-        pid = os.path.join(self.directory, "pid")
-        if os.path.exists(pid):
-            os.remove(pid)
-        super().start()
-
-    def is_up(self) -> bool:
-        """It listens before it lets anybody in."""
-        return "completed with" in self.said()
-
-    def pids(self) -> list[int]:
-        """That of the script's child, which is the server."""
-        path = os.path.join(self.directory, "pid")
-        if not os.path.exists(path):
-            return super().pids()
-        with open(path) as file:
-            return [int(file.read())]
-
-    def options(self) -> list[str]:
-        return ["--user", "guest", "--password", "guest"]
-
-    def end(self) -> None:
-        super().end()
-        if self.names:
-            self.names.kill()
-            self.names.wait()
-
-
 class Redis(Server):
     name = "redis"
     package = program = "redis-server"
@@ -445,13 +294,8 @@ class ValkeyAlways(RedisAlways):
 
 
 ALL: dict[str, type[Server]] = {x.name: x for x in (
-    Parley, ParleyTls, Floor, Mosquitto, NatsCore, NatsJs, NatsJsDurable, NatsJsSync,
-    NatsJsDurableSync, Ejabberd, EjabberdMam, Prosody, Rabbit, Redis, RedisAlways, ValkeyAlways)}
-
-
-def files_of(package: str) -> list[str]:
-    return subprocess.run(["dpkg-query", "-L", package], stdout=subprocess.PIPE, text=True,
-                          check=True).stdout.splitlines()
+    Parley, ParleyTls, Floor, NatsCore, NatsJs, NatsJsDurable, NatsJsSync,
+    NatsJsDurableSync, Redis, RedisAlways, ValkeyAlways)}
 
 
 def programs_of(names: Iterable[str]) -> list[str]:

@@ -21,7 +21,7 @@ from typing import NamedTuple
 from peer_runs import Words, core_for, end_servers_on_sigterm, run_load, wait_for_quiet
 from peer_servers import ALL
 from sheets import Row
-from side_by_side import FULL, users_of
+from side_by_side import FULL
 
 
 class Workload(NamedTuple):
@@ -76,7 +76,7 @@ def shares_in(profile: str) -> collections.Counter[str]:
 def run_under_perf(workload: Workload, scratch: str, perf_words: list[str]) -> Row:
     """One run on a fresh server, which perf watches while the load is steady."""
     wait_for_quiet(15)
-    server = ALL[workload.server](scratch, users_of(workload.words), core_for("server"))
+    server = ALL[workload.server](scratch, core_for("server"))
     try:
         server.start()
         with subprocess.Popen(

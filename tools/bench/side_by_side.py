@@ -126,15 +126,9 @@ def can(server: str, workload: str) -> bool:
     return ALL[server].keeps or not workload.startswith("W4")
 
 
-def users_of(words: Words) -> int:
-    """Accounts that a workload needs."""
-    of = dict(zip(words[::2], words[1::2]))
-    return int(of["--users"]) + int(of.get("--senders", 0))
-
-
 def take(args: argparse.Namespace, workload: str, server: str, words: Words) -> Row:
     words = ["--workload", workload[:2], *words]
-    return measure(lambda: ALL[server](args.scratch, users_of(words), core_for("server")), words,
+    return measure(lambda: ALL[server](args.scratch, core_for("server")), words,
                    core_for("generator"), args.wait)
 
 

@@ -28,7 +28,7 @@ class Generator(unittest.TestCase):
     def run_one(self, workload, kind=Parley, **more):
         options = FEW | {"--workload": workload[:2]} | {
             "--" + name.replace("_", "-"): value for name, value in more.items()}
-        row = measure(lambda: kind(self.scratch, 0), [y for x in options.items() for y in x])
+        row = measure(lambda: kind(self.scratch), [y for x in options.items() for y in x])
         self.assertEqual(row.get("error"), "", row)
         for heading, path, _ in side_by_side.COLUMNS[workload]:
             self.assertIsNotNone(value_at(row, path), f"{workload} has no {heading}")

@@ -307,7 +307,6 @@ void loop::flush(connection& c) {
   c.dirty = false;
   if (c.closed || c.connecting)
     return;
-  speech_->before_flush(c);
   auto sealed = c.tls != nullptr;
   if (sealed) {
     (void)c.tls->seal(c.out, c.sealed); // If it broke, reading says why.

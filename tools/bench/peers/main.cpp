@@ -19,14 +19,10 @@ constexpr unsigned long timer_slack = 1000; // Nanoseconds; paced sends shall no
 
 std::unique_ptr<protocol> make_protocol(loop& where) {
   auto& name = where.how().protocol;
-  if (name == "mqtt")
-    return make_mqtt(where.how(), where);
   if (name == "nats")
     return make_nats(where.how(), where);
   if (name == "redis")
     return make_redis(where.how(), where);
-  if (name == "xmpp")
-    return make_xmpp(where.how(), where);
   return make_parley(where.how(), where);
 }
 

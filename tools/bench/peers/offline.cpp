@@ -27,8 +27,6 @@ public:
   }
 
   void begin() override {
-    if (!loop_.speech().subscribes())
-      return bring_senders();
     loop_.log_in(range(0, recipients_), inbox, [this] {
       for (uint32_t i = 0; i < recipients_; ++i)
         dismiss(loop_.users[i]);

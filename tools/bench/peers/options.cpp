@@ -30,7 +30,7 @@ Exit status: 0 as it should be, 1 the run failed and its line says why, 2 bad op
 
 void add_server(CLI::App& app, options& out, std::string& at) {
   app.add_option("--protocol", out.protocol, "What the server speaks")
-    ->check(CLI::IsMember({"parley", "mqtt", "nats", "redis", "xmpp"}))
+    ->check(CLI::IsMember({"parley", "nats", "redis"}))
     ->capture_default_str();
   app.add_option("--connect", at, "Server, HOST:PORT")->required();
   app.add_option("--mode", out.mode, "nats: core, js or jsdur")

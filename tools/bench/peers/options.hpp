@@ -21,7 +21,6 @@ struct options {
   std::filesystem::path service_token; ///< Of a parleyd.
   std::string user;                    ///< One for all; else each has its own name.
   std::string password = "p";
-  std::string domain = "localhost"; ///< Of XMPP.
 
   size_t users = 1000;
   size_t active = 0;  ///< W1, W2: pairs that send, the others are only online; 0: all.

@@ -59,11 +59,6 @@ public:
     return true;
   }
 
-  /// Whether a mailbox must have been subscribed to before anything is kept for it.
-  virtual bool subscribes() const {
-    return true;
-  }
-
   /// Whether one connection must make something before the users come.
   virtual bool sets_up() const {
     return false;
@@ -80,11 +75,6 @@ public:
 
   /// To the room.
   virtual void publish(connection& c, uint32_t slot, std::string_view text) = 0;
-
-  /// Once for each burst of writes.
-  virtual void before_flush(connection&) {
-    // nop
-  }
 
   /// Once for each turn of the loop.
   virtual void tick() {
@@ -106,10 +96,8 @@ protected:
   listener& tell_;
 };
 
-std::unique_ptr<protocol> make_mqtt(const options& how, listener& who);
 std::unique_ptr<protocol> make_nats(const options& how, listener& who);
 std::unique_ptr<protocol> make_parley(const options& how, listener& who);
 std::unique_ptr<protocol> make_redis(const options& how, listener& who);
-std::unique_ptr<protocol> make_xmpp(const options& how, listener& who);
 
 } // namespace parley::peers
