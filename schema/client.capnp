@@ -773,6 +773,8 @@ struct RoomType {
   # The timeline does not say who came, went or got a role. The room's log and webhooks do.
   threadsApart @3 :Bool $optional;
   # Replies stand and count only in their thread, unless they have `alsoInRoom`.
+  pushEveryMessage @4 :Bool $optional;
+  # Every message causes push notifications, also in a room of more than 256 members.
 
   struct TypedRole $json("TypedRole") {
     # A role and all of its permissions.
@@ -3275,6 +3277,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       # The time of its last message or event. Only a query for rooms has this field.
       threadsApart @20 :Bool $optional;
       # The type of the room keeps replies in their threads. Only `getRoom` has this field.
+      limited @21 :List(Text) $sparse $optional;
+      # The features that the room's size limits now: push, notices, rings, readers, typing or
+      # receipts. Only `getRoom` has this field.
     }
   }
 
@@ -3654,6 +3659,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # A member is typing.
     conversation @0 :Id;
     user @1 :Id $json("user_id");
+    name @2 :Text $sparse $optional;
+    # The member's user name. Nodes before 0.5.0 leave it out.
   }
 
   struct Dropped {
@@ -3723,6 +3730,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     state @2 :State;
     lastSeen @3 :Int64;
     # The time at which the user went offline, or 0 if it is unknown or hidden.
+    tooManyWatchers @4 :Bool $optional;
+    # The user has too many watchers, so changes are not pushed. Watch again later.
 
     enum State {
       # A user is online, away or offline.

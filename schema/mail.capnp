@@ -285,6 +285,7 @@ struct PresenceNote $rule("has_known_values") {
   lastSeen @5 :Int64;
   watches @6 :Bool;
   tenant @7 :Text $sparse;
+  tooManyWatchers @8 :Bool;
 
   enum Kind {
     greet @0;

@@ -919,8 +919,11 @@ struct PushNote {
   ring @2 :Bool;
   # The message `seq` is a call.
   crowded @3 :Bool;
-  # The room is so large that only mentions by name notify.
+  # The room is so large that only mentions notify.
   users @4 :List(Id);
+  fanOut @5 :Bool;
+  # The note is also for all members whose ids follow `after`.
+  after @6 :Id $sparse;
 }
 
 struct Alerted {
@@ -1067,7 +1070,7 @@ struct Outbox {
   # Of the room, for the lists of `members`.
   sealed @17 :Bool;
   # The conversation's value, for the same lists.
-  note @18 :PushNote $with("note.users");
+  note @18 :PushNote $with("note.due");
   claim @19 :TokenClaim $with("claim.user");
   order @20 :TenantOrder $with("ordered");
   ordered @21 :List(Id) $with("ordered");

@@ -127,6 +127,9 @@ inline constexpr uint16_t format_with_timelines = 13;
 /// Nodes that cannot read this one lack the feature `lifecycle`, and write no purge marks.
 inline constexpr uint16_t format_with_lifecycle = 13;
 
+/// Nodes that cannot read this one do not fan out push notes, and take a dropped edit for a recall.
+inline constexpr uint16_t format_with_large_rooms = 13;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.

@@ -147,6 +147,7 @@ struct room_type {
   std::vector<typed_role> roles{};
   bool hide_member_events = false;
   bool threads_apart = false;
+  bool push_every_message = false;
 
   friend bool operator==(const room_type&, const room_type&) = default;
 };

@@ -37,6 +37,7 @@ struct Rights {
     roles @1 :List(Role) $sparse;
     hideMemberEvents @2 :Bool;
     threadsApart @3 :Bool;
+    pushEveryMessage @4 :Bool;
   }
 
   struct Role {

@@ -756,7 +756,8 @@ struct hide {
 /// Somebody is writing: asked for, and pushed.
 struct typing {
   conversation_id conversation;
-  user_id user; ///< Only in pushes.
+  user_id user;            ///< Only in pushes.
+  std::string_view name{}; ///< Only in pushes.
 };
 
 /// A piece of a file of the user's; without data it asks how far the file is.
@@ -1370,6 +1371,7 @@ struct room_type {
   std::vector<typed_role> roles{};
   bool hide_member_events = false;
   bool threads_apart = false;
+  bool push_every_message = false;
 };
 
 struct delete_room_type {
@@ -1781,6 +1783,7 @@ struct room {
   seq_t picture = 0;
   time_us active = 0;
   bool threads_apart = false;
+  std::vector<std::string_view> limited{};
 };
 
 struct rooms_page {
@@ -2035,6 +2038,7 @@ struct presence {
   std::string_view name;
   presence_state state = presence_state::offline;
   time_us last_seen = 0; ///< Of who is offline; 0: not known, or not to be seen.
+  bool too_many_watchers = false;
 };
 
 struct presences {

@@ -31,7 +31,7 @@ inline constexpr size_t reactions_per_message = 32;
 inline constexpr size_t reactions_per_member = 8;
 
 /// Edits of one message: a recall rewrites them all in one append, and they may be
-/// texts of full length.
+/// texts of full length. A service's further edits each drop the oldest one.
 inline constexpr size_t edits_per_message = 8;
 
 /// Results of requests that have a name which a room keeps in memory; others are read again.
@@ -97,12 +97,11 @@ inline constexpr size_t message_row_bytes = 16 << 10;
 inline constexpr size_t preview_bytes = 1 << 10;
 
 /// A message may be edited and recalled by who sent it for so long: slips are
-/// noticed on the day, and what was agreed must not change later.
+/// noticed on the day, and what was agreed must not change later. Services have no time limit.
 inline constexpr auto edit_within = 24h;
 inline constexpr auto recall_within = 48h;
 
-/// Who writes is shown at most this often, in conversations of up to
-/// `receipt_members`.
+/// A member's typing indicator is pushed at most this often.
 inline constexpr auto typing_every = 2s;
 
 } // namespace parley::limits

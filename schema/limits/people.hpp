@@ -47,7 +47,7 @@ inline constexpr size_t contacts_remembered = 1024;
 inline constexpr size_t watched_per_device = 256;
 
 /// Others who watch a user without being a contact; each costs a letter when the user
-/// comes or goes. More are answered, but not told.
+/// comes or goes. Further ones get `too_many_watchers`.
 inline constexpr size_t watchers_per_user = 1024;
 
 /// Watchers that a shard remembers for users who sleep, 24 bytes each: a crowd that

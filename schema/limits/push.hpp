@@ -22,8 +22,13 @@ inline constexpr auto push_delay_max = 30s;
 /// A room waits so long for each member between two notes, so it wakes about 25 inboxes a second.
 inline constexpr auto push_note_per_member = 40ms;
 
-/// In a room with more members only mentions by name notify.
+/// In a room with more members only mentions notify, unless its type has `push_every_message`.
 inline constexpr size_t notified_members = 256;
+
+/// The large rooms of one shard notify a page of this many members at most this often: 2,560
+/// members a second.
+inline constexpr size_t fan_out_page = 128;
+inline constexpr auto fan_out_page_every = 50ms;
 
 /// Rows of present and past members that tell a user's first token whether a room is that large.
 inline constexpr size_t members_counted_for_push = 1024;

@@ -33,9 +33,12 @@ inline constexpr size_t stays_per_member = 16;
 /// A room that nobody used this long is passivated.
 inline constexpr auto room_idle = 10min;
 
-/// Receipts are pushed in conversations of up to this many members; in larger
-/// ones clients ask for the members.
+/// Receipts are pushed while at most this many members are online. A message causes one receipt
+/// from each of them to each other.
 inline constexpr size_t receipt_members = 32;
+
+/// Typing indicators are pushed while at most this many members are online.
+inline constexpr size_t typing_members = 100;
 
 /// Members of a room that tells who has read a message: it looks at each of them for
 /// every question, and nobody looks through more.

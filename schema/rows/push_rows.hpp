@@ -70,8 +70,14 @@ struct push_note {
   seq_t seq = 0;
   time_us due = 0;      ///< The outbox relay delivers it from then on.
   bool ring = false;    ///< The message `seq` is a call.
-  bool crowded = false; ///< The room is so large that only mentions by name notify.
+  bool crowded = false; ///< The room is so large that only mentions notify.
   std::vector<user_id> users{};
+  bool fan_out = false; ///< The note is also for all members whose ids follow `after`.
+  user_id after{};
+
+  bool empty() const noexcept {
+    return users.empty() && !fan_out;
+  }
 };
 
 enum class alert_kind : uint16_t { withdrawal, message, mention, ring, deleted };

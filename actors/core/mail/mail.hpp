@@ -506,7 +506,8 @@ struct presence_note {
   wire::presence_state state = wire::presence_state::offline;
   time_us last_seen = 0;
   bool watches = false;
-  std::string tenant{}; ///< That of the user who asks.
+  std::string tenant{};           ///< That of the user who asks.
+  bool too_many_watchers = false; ///< The receiver will not be sent changes.
 };
 
 /// Answers a hash_job.
@@ -526,13 +527,19 @@ using inbox_event = one_of<std::variant<
   missed_messages, token_news, push_result, tenant_news, rest_decided, notes_found, row_changed>>;
 extern template struct one_of<inbox_event::variant>;
 
+/// Returns true for a push note that goes to all members of a large room.
+inline bool is_fan_out(const inbox_event& x) noexcept {
+  auto missed = std::get_if<missed_messages>(&x);
+  return missed != nullptr && missed->what.fan_out;
+}
+
 /// Returns true if the event goes by the slow lane.
 inline bool is_slow(const inbox_event& x) noexcept {
   auto news = std::get_if<new_messages>(&x);
   auto shown = std::get_if<show>(&x);
   auto changed = std::get_if<row_changed>(&x);
   return (news != nullptr && news->slow) || (shown != nullptr && shown->slow)
-         || (changed != nullptr && changed->slow);
+         || (changed != nullptr && changed->slow) || is_fan_out(x);
 }
 
 struct inbox_mail {

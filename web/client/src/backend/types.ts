@@ -540,6 +540,8 @@ export type PutRoomTypeBody = {
   hide_member_events?: boolean;
   /** Replies stand and count only in their thread, unless they have `also_in_room`. */
   threads_apart?: boolean;
+  /** Every message causes push notifications, also in a room of more than 256 members. */
+  push_every_message?: boolean;
 };
 
 /** Makes a managed room equal to a roster, and creates it if the path has its key. */

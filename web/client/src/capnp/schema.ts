@@ -492,13 +492,13 @@ export const ClientFrame_ExportRequest: Struct<ClientFrame_ExportRequest> =
   });
 
 export interface ClientFrame_ExportUser {
-  name: string; page: Uint8Array;
+  name: string; page: Uint8Array; file: Uint8Array; offset: bigint;
 }
 export const ClientFrame_ExportUser: Struct<ClientFrame_ExportUser> =
-  struct(0, 2, 0, () => [
-    ["name", "Text", 0], ["page", "Data", 1],
+  struct(1, 3, 0, () => [
+    ["name", "Text", 0], ["page", "Data", 1], ["file", "Data", 2], ["offset", "BigUint64", 0],
   ], {
-    name: { required: true, form: "name" }, page: { optional: true },
+    name: { required: true, form: "name" }, page: { optional: true }, file: { json: "" }, offset: { json: "" },
   });
 
 export interface ClientFrame_FilesRequest {
@@ -1551,7 +1551,7 @@ export const ErrorCode = { names: [
   "dissolved", "bad_file", "unknown_file", "quota_exceeded", "file_damaged", "blocked", "not_contact", "no_request",
   "too_many_contacts", "too_many_requests", "too_many_pins", "token_expired", "revoked", "kind_online", "displaced",
   "too_many_attempts", "too_fast", "too_many_connections", "locked", "kicked", "refused", "stale_keys", "sealed_only",
-  "no_keys",
+  "no_keys", "not_found",
 ] } as const;
 
 export interface Event {
@@ -1736,13 +1736,14 @@ export const Role = { names: [
 
 export interface RoomType {
   type: string; roles: RoomType_TypedRole[]; hide_member_events: boolean; threads_apart: boolean;
+  push_every_message: boolean;
 }
 export const RoomType: Struct<RoomType> =
   struct(1, 2, 0, () => [
     ["type", "Text", 0], ["roles", { list: RoomType_TypedRole }, 1], ["hide_member_events", "Bool", 0],
-    ["threads_apart", "Bool", 1],
+    ["threads_apart", "Bool", 1], ["push_every_message", "Bool", 2],
   ], {
-    type: { required: true }, threads_apart: { optional: true },
+    type: { required: true }, threads_apart: { optional: true }, push_every_message: { optional: true },
   });
 
 export interface RoomType_TypedRole {
@@ -2080,19 +2081,20 @@ export const ServerFrame_Dropped: Struct<ServerFrame_Dropped> =
   ]);
 
 export interface ServerFrame_Erasure {
-  state: ServerFrame_Erasure_State; requested: bigint; finished: bigint;
+  state: ServerFrame_Erasure_State; requested: bigint; finished: bigint; retained_by: string[];
 }
 export const ServerFrame_Erasure: Struct<ServerFrame_Erasure> =
-  struct(3, 0, 0, () => [
+  struct(3, 1, 0, () => [
     ["state", ServerFrame_Erasure_State, 0], ["requested", "BigInt64", 1], ["finished", "BigInt64", 2],
+    ["retained_by", { list: "Text" }, 0],
   ], {
-    finished: { optional: true },
+    finished: { optional: true }, retained_by: { optional: true },
   });
 
 export type ServerFrame_Erasure_State =
   typeof ServerFrame_Erasure_State.names[number] | "unknown";
 export const ServerFrame_Erasure_State = { names: [
-  "pending", "erased",
+  "pending", "erased", "retained",
 ] } as const;
 
 export interface ServerFrame_Exported {
@@ -2370,13 +2372,14 @@ export const ServerFrame_Piece: Struct<ServerFrame_Piece> =
   });
 
 export interface ServerFrame_Presence {
-  user: Id; name: string; state: ServerFrame_Presence_State; last_seen: bigint;
+  user: Id; name: string; state: ServerFrame_Presence_State; last_seen: bigint; too_many_watchers: boolean;
 }
 export const ServerFrame_Presence: Struct<ServerFrame_Presence> =
   struct(2, 2, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["state", ServerFrame_Presence_State, 0], ["last_seen", "BigInt64", 1],
+    ["too_many_watchers", "Bool", 16],
   ], {
-    user: { json: "user_id" },
+    user: { json: "user_id" }, too_many_watchers: { optional: true },
   });
 
 export type ServerFrame_Presence_State =
@@ -2544,21 +2547,22 @@ export interface ServerFrame_RoomsPage_Room {
   room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean; managed: boolean;
   history: HistoryAccess; key: string; tags: string[]; directory: string; data: string; sealed: boolean;
   sealable: boolean; tenant: string; type: string; can: string[]; announcement: string; picture: bigint; active: bigint;
-  threads_apart: boolean;
+  threads_apart: boolean; limited: string[];
 }
 export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
-  struct(4, 10, 0, () => [
+  struct(4, 11, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["created", "BigInt64", 0], ["access", Access, 4], ["live", "Bool", 80],
     ["dissolved", "Bool", 81], ["managed", "Bool", 82], ["history", HistoryAccess, 6], ["key", "Text", 2],
     ["tags", { list: "Text" }, 3], ["directory", "Text", 4], ["data", "Text", 5], ["sealed", "Bool", 83],
     ["sealable", "Bool", 84], ["tenant", "Text", 6], ["type", "Text", 7], ["can", { list: "Text" }, 8],
     ["announcement", "Text", 9], ["picture", "BigUint64", 2], ["active", "BigInt64", 3], ["threads_apart", "Bool", 85],
+    ["limited", { list: "Text" }, 10],
   ], {
     $: { shape: "PictureAddress" }, managed: { optional: true }, history: { optional: true }, key: { optional: true },
     tags: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
     sealed: { optional: true }, sealable: { optional: true }, tenant: { optional: true }, type: { optional: true },
     can: { optional: true }, announcement: { optional: true }, picture: { optional: true }, active: { optional: true },
-    threads_apart: { optional: true },
+    threads_apart: { optional: true }, limited: { optional: true },
   });
 
 export interface ServerFrame_Scheduled {
@@ -2671,13 +2675,13 @@ export const ServerFrame_Token: Struct<ServerFrame_Token> =
   ]);
 
 export interface ServerFrame_Typing {
-  conversation: Id; user: Id;
+  conversation: Id; user: Id; name: string;
 }
 export const ServerFrame_Typing: Struct<ServerFrame_Typing> =
-  struct(0, 2, 0, () => [
-    ["conversation", Id, 0], ["user", Id, 1],
+  struct(0, 3, 0, () => [
+    ["conversation", Id, 0], ["user", Id, 1], ["name", "Text", 2],
   ], {
-    user: { json: "user_id" },
+    user: { json: "user_id" }, name: { optional: true },
   });
 
 export interface ServerFrame_UnreadThreadsPage {
@@ -2722,17 +2726,18 @@ export const ServerFrame_UsageFigures: Struct<ServerFrame_UsageFigures> =
 
 export interface ServerFrame_User {
   name: string; id: string; profile: Profile; locked: boolean; repeated: boolean; confined: boolean; directory: string;
-  data: string; tenant: string; rights: string;
+  data: string; tenant: string; rights: string; locked_until: bigint; locked_by_app: boolean; max_users: bigint;
 }
 export const ServerFrame_User: Struct<ServerFrame_User> =
-  struct(1, 7, 0, () => [
+  struct(3, 7, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0], ["repeated", "Bool", 1],
     ["confined", "Bool", 2], ["directory", "Text", 3], ["data", "Text", 4], ["tenant", "Text", 5],
-    ["rights", "Text", 6],
+    ["rights", "Text", 6], ["locked_until", "BigInt64", 1], ["locked_by_app", "Bool", 3], ["max_users", "BigUint64", 2],
   ], {
     $: { shape: "AvatarAddress" }, id: { optional: true }, profile: { flat: true }, repeated: { optional: true },
     confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
-    tenant: { optional: true }, rights: { optional: true },
+    tenant: { optional: true }, rights: { optional: true }, locked_until: { optional: true, form: "end_of_mute" },
+    locked_by_app: { optional: true }, max_users: { optional: true },
   });
 
 export interface ServerFrame_UserExport {

@@ -1513,12 +1513,17 @@ export type EraseUserRequest = {
 export type Erasure = {
   state: ErasureState;
   requested: Time;
-  /** The time since which no node's disk has the data. */
+  /** The time at which the last node had purged its disk. */
   finished?: Time;
+  /** What still had data of the user then: `evidence` of a case, or `events` that wait for a webhook or a feed. */
+  retained_by?: string[];
 };
 
-/** An erasure is pending until every node has purged its disk. */
-export type ErasureState = "pending" | "erased";
+/**
+ * An erasure is pending until every node has purged its disk.
+ * - `retained`: All is erased except what `retained_by` names. Repeat the erasure once that is gone.
+ */
+export type ErasureState = "pending" | "erased" | "retained";
 
 /** The node has refused a request, or is closing the connection. */
 export type Error = {
@@ -1592,8 +1597,8 @@ export type Error = {
  * - `file_damaged`: The bytes on disk differ from those that were stored.
  * - `blocked`: The user has blocked the other user.
  * - `not_contact`: The request is allowed only between contacts.
- * - `no_request`: The contact request does not exist, or is no longer open. For an operator, the case, key or webhook
- * does not exist.
+ * - `no_request`: The contact request does not exist, or is no longer open. For an operator or a backend, the case,
+ * key, webhook or tenant does not exist.
  * - `too_many_contacts`: One of the two users has a full list of contacts, or the user's list of blocked users is full
  * (`contacts_per_user`).
  * - `too_many_requests`: The user has `contact_requests` open contact requests, or the room has `links_per_room` links.
@@ -1615,6 +1620,7 @@ export type Error = {
  * changed. Read the key log, and try again with the same client message id.
  * - `sealed_only`: The conversation is sealed, so it accepts no plain content and shares no history.
  * - `no_keys`: The other user has not set up keys for sealed conversations.
+ * - `not_found`: The erasure does not exist, or the tenant of a request for usage or quotas.
  */
 export type ErrorCode =
   | "none" | "malformed" | "unsupported" | "too_large" | "hello_first" | "login_first" | "version" | "wrong_credentials"
@@ -1625,7 +1631,7 @@ export type ErrorCode =
   | "too_many" | "muted" | "banned" | "dissolved" | "bad_file" | "unknown_file" | "quota_exceeded" | "file_damaged"
   | "blocked" | "not_contact" | "no_request" | "too_many_contacts" | "too_many_requests" | "too_many_pins"
   | "token_expired" | "revoked" | "kind_online" | "displaced" | "too_many_attempts" | "too_fast"
-  | "too_many_connections" | "locked" | "kicked" | "refused" | "stale_keys" | "sealed_only" | "no_keys";
+  | "too_many_connections" | "locked" | "kicked" | "refused" | "stale_keys" | "sealed_only" | "no_keys" | "not_found";
 
 /**
  * The kind of change that happened in a room.
@@ -3245,6 +3251,8 @@ export type Presence = {
   state: PresenceState;
   /** The time at which the user went offline, or 0 if it is unknown or hidden. */
   last_seen: Time;
+  /** The user has too many watchers, so changes are not pushed. Watch again later. */
+  too_many_watchers?: boolean;
 };
 
 /**
@@ -3458,6 +3466,8 @@ export type PutRoomTypeRequest = {
   hide_member_events?: boolean;
   /** Replies stand and count only in their thread, unless they have `also_in_room`. */
   threads_apart?: boolean;
+  /** Every message causes push notifications, also in a room of more than 256 members. */
+  push_every_message?: boolean;
 };
 
 /** Creates a tenant, or suspends or resumes it. */
@@ -4275,6 +4285,11 @@ export type Room = {
   active?: Time;
   /** The type of the room keeps replies in their threads. Only `get_room` has this field. */
   threads_apart?: boolean;
+  /**
+   * The features that the room's size limits now: push, notices, rings, readers, typing or receipts. Only `get_room`
+   * has this field.
+   */
+  limited?: string[];
   /** The address at which the node serves the picture. */
   picture_url?: string;
 };
@@ -4494,6 +4509,8 @@ export type RoomType = {
   hide_member_events: boolean;
   /** Replies stand and count only in their thread, unless they have `also_in_room`. */
   threads_apart?: boolean;
+  /** Every message causes push notifications, also in a room of more than 256 members. */
+  push_every_message?: boolean;
 };
 
 /** One page of rooms. */
@@ -5356,6 +5373,8 @@ export type TypedRoleInput = {
 export type Typing = {
   conversation: Id;
   user_id: Id;
+  /** The member's user name. Nodes before 0.5.0 leave it out. */
+  name?: string;
 };
 
 /** Shows other members that the user is typing. The node does not store this, and drops it under load. */
@@ -5475,7 +5494,7 @@ export type User = {
   display_name: string;
   /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar: string;
-  /** A backend has locked the account, so the user cannot log in. */
+  /** A backend, an operator or a moderator has locked the account, so the user cannot log in. */
   locked: boolean;
   /** The account existed before this request. */
   repeated?: boolean;
@@ -5486,6 +5505,12 @@ export type User = {
   tenant?: string;
   /** The name of the user's profile of rights, if a backend has given one. */
   rights?: string;
+  /** The time at which an operator's or a moderator's lock ends. A backend cannot lift that lock. */
+  locked_until?: TimeOrForever;
+  /** A backend has locked the account. */
+  locked_by_app?: boolean;
+  /** The tenant's quota of users, if it has one. Concurrent requests can exceed it. */
+  max_users?: number;
   /** The address at which the node serves the picture that the user has uploaded. */
   avatar_url?: string;
 };

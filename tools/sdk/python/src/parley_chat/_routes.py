@@ -3394,6 +3394,7 @@ class Routes(Transport):
         roles: Sequence[models.TypedRoleInput] | None = None,
         hide_member_events: bool | None = None,
         threads_apart: bool | None = None,
+        push_every_message: bool | None = None,
     ) -> None:
         """Creates or replaces a room type.
 
@@ -3403,6 +3404,8 @@ class Routes(Transport):
         room's log and webhooks do.
         :param threads_apart: Replies stand and count only in their thread, unless they have
         `also_in_room`.
+        :param push_every_message: Every message causes push notifications, also in a room of
+        more than 256 members.
         :param type: The name of the room type.
         """
         self._call(Call(
@@ -3414,6 +3417,7 @@ class Routes(Transport):
                 "roles": roles,
                 "hide_member_events": hide_member_events,
                 "threads_apart": threads_apart,
+                "push_every_message": push_every_message,
             },
         ))
 
@@ -7104,6 +7108,7 @@ class AsyncRoutes(AsyncTransport):
         roles: Sequence[models.TypedRoleInput] | None = None,
         hide_member_events: bool | None = None,
         threads_apart: bool | None = None,
+        push_every_message: bool | None = None,
     ) -> None:
         """Creates or replaces a room type.
 
@@ -7113,6 +7118,8 @@ class AsyncRoutes(AsyncTransport):
         room's log and webhooks do.
         :param threads_apart: Replies stand and count only in their thread, unless they have
         `also_in_room`.
+        :param push_every_message: Every message causes push notifications, also in a room of
+        more than 256 members.
         :param type: The name of the room type.
         """
         await self._call(Call(
@@ -7124,6 +7131,7 @@ class AsyncRoutes(AsyncTransport):
                 "roles": roles,
                 "hide_member_events": hide_member_events,
                 "threads_apart": threads_apart,
+                "push_every_message": push_every_message,
             },
         ))
 

@@ -84,7 +84,7 @@ DeviceKind: TypeAlias = str | Literal[
 
 
 ErasureState: TypeAlias = str | Literal[
-    "pending", "erased"
+    "pending", "erased", "retained"
 ]
 """An erasure is pending until every node has purged its disk."""
 
@@ -100,7 +100,7 @@ ErrorCode: TypeAlias = str | Literal[
     "file_damaged", "blocked", "not_contact", "no_request", "too_many_contacts",
     "too_many_requests", "too_many_pins", "token_expired", "revoked", "kind_online", "displaced",
     "too_many_attempts", "too_fast", "too_many_connections", "locked", "kicked", "refused",
-    "stale_keys", "sealed_only", "no_keys"
+    "stale_keys", "sealed_only", "no_keys", "not_found"
 ]
 """The reason why a request was refused or a connection was closed. The numbers never change."""
 
@@ -1188,7 +1188,10 @@ class Erasure(Model):
     state: ErasureState
     requested: int
     finished: int | None = None
-    """The time since which no node's disk has the data."""
+    """The time at which the last node had purged its disk."""
+    retained_by: list[str] | None = None
+    """What still had data of the user then: `evidence` of a case, or `events` that wait for a
+    webhook or a feed."""
 
 
 class Error(Model):
@@ -2468,6 +2471,8 @@ class Presence(Model):
     state: PresenceState
     last_seen: int
     """The time at which the user went offline, or 0 if it is unknown or hidden."""
+    too_many_watchers: bool | None = None
+    """The user has too many watchers, so changes are not pushed. Watch again later."""
 
 
 class PresenceList(Model):
@@ -2697,6 +2702,8 @@ class PutRoomTypeBody(Model):
     """The timeline does not say who came, went or got a role. The room's log and webhooks do."""
     threads_apart: bool | None = None
     """Replies stand and count only in their thread, unless they have `also_in_room`."""
+    push_every_message: bool | None = None
+    """Every message causes push notifications, also in a room of more than 256 members."""
 
 
 class PutRosterBody(Model):
@@ -3289,6 +3296,9 @@ class Room(Model):
     """The time of its last message or event. Only a query for rooms has this field."""
     threads_apart: bool | None = None
     """The type of the room keeps replies in their threads. Only `get_room` has this field."""
+    limited: list[str] | None = None
+    """The features that the room's size limits now: push, notices, rings, readers, typing or
+    receipts. Only `get_room` has this field."""
     picture_url: str | None = None
     """The address at which the node serves the picture."""
 
@@ -3485,6 +3495,8 @@ class RoomType(Model):
     """The timeline does not say who came, went or got a role. The room's log and webhooks do."""
     threads_apart: bool | None = None
     """Replies stand and count only in their thread, unless they have `also_in_room`."""
+    push_every_message: bool | None = None
+    """Every message causes push notifications, also in a room of more than 256 members."""
 
 
 class RoomsPage(Model):
@@ -4219,6 +4231,8 @@ class Typing(Model):
 
     conversation: str
     user_id: str
+    name: str | None = None
+    """The member's user name. Nodes before 0.5.0 leave it out."""
 
 
 class UnknownMessage(Model):
@@ -4320,7 +4334,7 @@ class User(Model):
     """The address of the user's picture. The form file:SHA256 names a file that the user has
     uploaded."""
     locked: bool
-    """A backend has locked the account, so the user cannot log in."""
+    """A backend, an operator or a moderator has locked the account, so the user cannot log in."""
     id: str | None = None
     """The app's id of the user."""
     repeated: bool | None = None
@@ -4332,6 +4346,13 @@ class User(Model):
     """The tenant to which the user belongs, if any."""
     rights: str | None = None
     """The name of the user's profile of rights, if a backend has given one."""
+    locked_until: int | str | None = None
+    """The time at which an operator's or a moderator's lock ends. A backend cannot lift that
+    lock."""
+    locked_by_app: bool | None = None
+    """A backend has locked the account."""
+    max_users: int | None = None
+    """The tenant's quota of users, if it has one. Concurrent requests can exceed it."""
     avatar_url: str | None = None
     """The address at which the node serves the picture that the user has uploaded."""
 

@@ -193,8 +193,8 @@ abstract final class ErrorCode {
   static const blocked = 'blocked';
   /// The request is allowed only between contacts.
   static const notContact = 'not_contact';
-  /// The contact request does not exist, or is no longer open. For an operator, the case, key or webhook does not
-  /// exist.
+  /// The contact request does not exist, or is no longer open. For an operator or a backend, the case, key, webhook
+  /// or tenant does not exist.
   static const noRequest = 'no_request';
   /// One of the two users has a full list of contacts, or the user's list of blocked users is full
   /// (`contacts_per_user`).
@@ -232,6 +232,8 @@ abstract final class ErrorCode {
   static const sealedOnly = 'sealed_only';
   /// The other user has not set up keys for sealed conversations.
   static const noKeys = 'no_keys';
+  /// The erasure does not exist, or the tenant of a request for usage or quotas.
+  static const notFound = 'not_found';
 }
 
 /// The kind of change that happened in a room. Later releases may add values.
@@ -1374,8 +1376,9 @@ final class PollInput extends Model {
 
 /// The presence of a user, as far as the user who asks may see it.
 final class Presence extends Model {
-  Presence({required String userId, required String name, required String state, required int lastSeen}) :
-      super(fieldsOf({'user_id': userId, 'name': name, 'state': state, 'last_seen': lastSeen}));
+  Presence({required String userId, required String name, required String state, required int lastSeen, bool?
+      tooManyWatchers}) : super(fieldsOf({'user_id': userId, 'name': name, 'state': state, 'last_seen': lastSeen,
+      'too_many_watchers': tooManyWatchers}));
   const Presence.fromJson(super.json);
   String get userId => json['user_id'] as String;
   String get name => json['name'] as String;
@@ -1383,6 +1386,8 @@ final class Presence extends Model {
   String get state => json['state'] as String;
   /// The time at which the user went offline, or 0 if it is unknown or hidden.
   int get lastSeen => json['last_seen'] as int;
+  /// The user has too many watchers, so changes are not pushed. Watch again later.
+  bool? get tooManyWatchers => json['too_many_watchers'] == null ? null : json['too_many_watchers'] as bool;
 }
 
 /// The presence of the users that the request named.
@@ -1738,11 +1743,12 @@ final class Room extends Model {
   Room({required String room, required String title, required int created, required String access, required bool
       live, required bool dissolved, bool? managed, String? history, String? key, List<String>? tags, String?
       directory, Json? data, bool? sealed, bool? sealable, String? tenant, String? type, List<String>? can, String?
-      announcement, int? picture, int? active, bool? threadsApart, String? pictureUrl}) : super(fieldsOf({'room':
-      room, 'title': title, 'created': created, 'access': access, 'live': live, 'dissolved': dissolved, 'managed':
-      managed, 'history': history, 'key': key, 'tags': tags, 'directory': directory, 'data': data, 'sealed': sealed,
-      'sealable': sealable, 'tenant': tenant, 'type': type, 'can': can, 'announcement': announcement, 'picture':
-      picture, 'active': active, 'threads_apart': threadsApart, 'picture_url': pictureUrl}));
+      announcement, int? picture, int? active, bool? threadsApart, List<String>? limited, String? pictureUrl}) :
+      super(fieldsOf({'room': room, 'title': title, 'created': created, 'access': access, 'live': live, 'dissolved':
+      dissolved, 'managed': managed, 'history': history, 'key': key, 'tags': tags, 'directory': directory, 'data':
+      data, 'sealed': sealed, 'sealable': sealable, 'tenant': tenant, 'type': type, 'can': can, 'announcement':
+      announcement, 'picture': picture, 'active': active, 'threads_apart': threadsApart, 'limited': limited,
+      'picture_url': pictureUrl}));
   const Room.fromJson(super.json);
   String get room => json['room'] as String;
   String get title => json['title'] as String;
@@ -1780,6 +1786,9 @@ final class Room extends Model {
   int? get active => json['active'] == null ? null : json['active'] as int;
   /// The type of the room keeps replies in their threads. Only `get_room` has this field.
   bool? get threadsApart => json['threads_apart'] == null ? null : json['threads_apart'] as bool;
+  /// The features that the room's size limits now: push, notices, rings, readers, typing or receipts. Only
+  /// `get_room` has this field.
+  List<String>? get limited => json['limited'] == null ? null : readList(json['limited'], (x) => x as String);
   /// The address at which the node serves the picture.
   String? get pictureUrl => json['picture_url'] == null ? null : json['picture_url'] as String;
 }
@@ -2224,11 +2233,13 @@ final class TombstoneMessage extends Message {
 
 /// A member is typing.
 final class Typing extends Model {
-  Typing({required String conversation, required String userId}) : super(fieldsOf({'conversation': conversation,
-      'user_id': userId}));
+  Typing({required String conversation, required String userId, String? name}) : super(fieldsOf({'conversation':
+      conversation, 'user_id': userId, 'name': name}));
   const Typing.fromJson(super.json);
   String get conversation => json['conversation'] as String;
   String get userId => json['user_id'] as String;
+  /// The member's user name. Nodes before 0.5.0 leave it out.
+  String? get name => json['name'] == null ? null : json['name'] as String;
 }
 
 /// A Message of a later release.

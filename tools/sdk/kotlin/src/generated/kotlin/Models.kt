@@ -178,6 +178,8 @@ object DeviceKind {
 object ErasureState {
     const val PENDING = "pending"
     const val ERASED = "erased"
+    /** All is erased except what `retained_by` names. Repeat the erasure once that is gone. */
+    const val RETAINED = "retained"
 }
 
 /**
@@ -288,8 +290,8 @@ object ErrorCode {
     /** The request is allowed only between contacts. */
     const val NOT_CONTACT = "not_contact"
     /**
-     * The contact request does not exist, or is no longer open. For an operator, the case, key or webhook does
-     * not exist.
+     * The contact request does not exist, or is no longer open. For an operator or a backend, the case, key,
+     * webhook or tenant does not exist.
      */
     const val NO_REQUEST = "no_request"
     /**
@@ -336,6 +338,8 @@ object ErrorCode {
     const val SEALED_ONLY = "sealed_only"
     /** The other user has not set up keys for sealed conversations. */
     const val NO_KEYS = "no_keys"
+    /** The erasure does not exist, or the tenant of a request for usage or quotas. */
+    const val NOT_FOUND = "not_found"
 }
 
 /**
@@ -1882,8 +1886,13 @@ data class Erasure(
     /** See [ErasureState]. */
     val state: String,
     val requested: Long,
-    /** The time since which no node's disk has the data. */
+    /** The time at which the last node had purged its disk. */
     val finished: Long? = null,
+    /**
+     * What still had data of the user then: `evidence` of a case, or `events` that wait for a webhook or a
+     * feed.
+     */
+    @SerialName("retained_by") val retainedBy: List<String>? = null,
 )
 
 /** The node has refused a request, or is closing the connection. */
@@ -3486,7 +3495,17 @@ data class Presence(
     val state: String,
     /** The time at which the user went offline, or 0 if it is unknown or hidden. */
     @SerialName("last_seen") val lastSeen: Long,
-)
+    /** The user has too many watchers, so changes are not pushed. Watch again later. */
+    @SerialName("too_many_watchers") val tooManyWatchers: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(userId: String, name: String, state: String, lastSeen: Long) : this(userId, name, state, lastSeen,
+        null)
+
+    fun copy(userId: String, name: String, state: String, lastSeen: Long): Presence = copy(userId, name, state,
+        lastSeen, tooManyWatchers)
+}
 
 /** The presence of the users that the request named. */
 @Serializable
@@ -3742,7 +3761,14 @@ data class PutRoomTypeBody @JvmOverloads constructor(
     @SerialName("hide_member_events") var hideMemberEvents: Boolean? = null,
     /** Replies stand and count only in their thread, unless they have `also_in_room`. */
     @SerialName("threads_apart") var threadsApart: Boolean? = null,
-)
+    /** Every message causes push notifications, also in a room of more than 256 members. */
+    @SerialName("push_every_message") var pushEveryMessage: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(roles: List<TypedRoleInput>?, hideMemberEvents: Boolean?,
+        threadsApart: Boolean?): PutRoomTypeBody = copy(roles, hideMemberEvents, threadsApart, pushEveryMessage)
+}
 
 /** Makes a managed room equal to a roster, and creates it if the path has its key. */
 @Serializable
@@ -4543,6 +4569,11 @@ data class Room(
     @SerialName("threads_apart") val threadsApart: Boolean? = null,
     /** The address at which the node serves the picture. */
     @SerialName("picture_url") val pictureUrl: String? = null,
+    /**
+     * The features that the room's size limits now: push, notices, rings, readers, typing or receipts. Only
+     * `get_room` has this field.
+     */
+    val limited: List<String>? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
@@ -4550,13 +4581,29 @@ data class Room(
         managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
         data: JsonObject?, sealed: Boolean?, sealable: Boolean?) : this(room, title, created, access, live,
         dissolved, managed, history, key, tags, directory, data, sealed, sealable, null, null, null, null, null,
-        null, null, null)
+        null, null, null, null)
 
     fun copy(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
         managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
         data: JsonObject?, sealed: Boolean?, sealable: Boolean?): Room = copy(room, title, created, access, live,
         dissolved, managed, history, key, tags, directory, data, sealed, sealable, tenant, type, can, announcement,
-        picture, active, threadsApart, pictureUrl)
+        picture, active, threadsApart, pictureUrl, limited)
+
+    constructor(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
+        managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
+        data: JsonObject?, sealed: Boolean?, sealable: Boolean?, tenant: String?, type: String?, can: List<String>?,
+        announcement: String?, picture: Long?, active: Long?, threadsApart: Boolean?,
+        pictureUrl: String?) : this(room, title, created, access, live, dissolved, managed, history, key, tags,
+        directory, data, sealed, sealable, tenant, type, can, announcement, picture, active, threadsApart,
+        pictureUrl, null)
+
+    fun copy(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
+        managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
+        data: JsonObject?, sealed: Boolean?, sealable: Boolean?, tenant: String?, type: String?, can: List<String>?,
+        announcement: String?, picture: Long?, active: Long?, threadsApart: Boolean?,
+        pictureUrl: String?): Room = copy(room, title, created, access, live, dissolved, managed, history, key,
+        tags, directory, data, sealed, sealable, tenant, type, can, announcement, picture, active, threadsApart,
+        pictureUrl, limited)
 }
 
 /** A setting of a room has changed. `event_kind` says which. */
@@ -4839,7 +4886,17 @@ data class RoomType(
     @SerialName("hide_member_events") val hideMemberEvents: Boolean,
     /** Replies stand and count only in their thread, unless they have `also_in_room`. */
     @SerialName("threads_apart") val threadsApart: Boolean? = null,
-)
+    /** Every message causes push notifications, also in a room of more than 256 members. */
+    @SerialName("push_every_message") val pushEveryMessage: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(type: String, roles: List<TypedRole>, hideMemberEvents: Boolean,
+        threadsApart: Boolean?) : this(type, roles, hideMemberEvents, threadsApart, null)
+
+    fun copy(type: String, roles: List<TypedRole>, hideMemberEvents: Boolean,
+        threadsApart: Boolean?): RoomType = copy(type, roles, hideMemberEvents, threadsApart, pushEveryMessage)
+}
 
 /** One page of rooms. */
 @Serializable
@@ -5814,7 +5871,15 @@ data class TypedRoleInput @JvmOverloads constructor(
 data class Typing(
     val conversation: String,
     @SerialName("user_id") val userId: String,
-)
+    /** The member's user name. Nodes before 0.5.0 leave it out. */
+    val name: String? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(conversation: String, userId: String) : this(conversation, userId, null)
+
+    fun copy(conversation: String, userId: String): Typing = copy(conversation, userId, name)
+}
 
 /** A Message of a later release. */
 @Serializable
@@ -5939,7 +6004,7 @@ data class User(
     @SerialName("display_name") val displayName: String,
     /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
     val avatar: String,
-    /** A backend has locked the account, so the user cannot log in. */
+    /** A backend, an operator or a moderator has locked the account, so the user cannot log in. */
     val locked: Boolean,
     /** The app's id of the user. */
     val id: String? = null,
@@ -5954,16 +6019,32 @@ data class User(
     val rights: String? = null,
     /** The address at which the node serves the picture that the user has uploaded. */
     @SerialName("avatar_url") val avatarUrl: String? = null,
+    /** The time at which an operator's or a moderator's lock ends. A backend cannot lift that lock. */
+    @SerialName("locked_until") val lockedUntil: JsonPrimitive? = null,
+    /** A backend has locked the account. */
+    @SerialName("locked_by_app") val lockedByApp: Boolean? = null,
+    /** The tenant's quota of users, if it has one. Concurrent requests can exceed it. */
+    @SerialName("max_users") val maxUsers: Long? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?) : this(name, displayName, avatar, locked, id,
-        repeated, confined, directory, data, null, null, null)
+        repeated, confined, directory, data, null, null, null, null, null, null)
 
     fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?): User = copy(name, displayName, avatar, locked,
-        id, repeated, confined, directory, data, tenant, rights, avatarUrl)
+        id, repeated, confined, directory, data, tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers)
+
+    constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
+        avatarUrl: String?) : this(name, displayName, avatar, locked, id, repeated, confined, directory, data,
+        tenant, rights, avatarUrl, null, null, null)
+
+    fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
+        avatarUrl: String?): User = copy(name, displayName, avatar, locked, id, repeated, confined, directory, data,
+        tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers)
 }
 
 /**

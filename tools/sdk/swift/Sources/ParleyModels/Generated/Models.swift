@@ -222,8 +222,8 @@ public struct ErrorCode: OpenEnum {
     public static var blocked: Self { Self(rawValue: "blocked") }
     /// The request is allowed only between contacts.
     public static var notContact: Self { Self(rawValue: "not_contact") }
-    /// The contact request does not exist, or is no longer open. For an operator, the case, key or webhook does not
-    /// exist.
+    /// The contact request does not exist, or is no longer open. For an operator or a backend, the case, key,
+    /// webhook or tenant does not exist.
     public static var noRequest: Self { Self(rawValue: "no_request") }
     /// One of the two users has a full list of contacts, or the user's list of blocked users is full
     /// (`contacts_per_user`).
@@ -261,6 +261,8 @@ public struct ErrorCode: OpenEnum {
     public static var sealedOnly: Self { Self(rawValue: "sealed_only") }
     /// The other user has not set up keys for sealed conversations.
     public static var noKeys: Self { Self(rawValue: "no_keys") }
+    /// The erasure does not exist, or the tenant of a request for usage or quotas.
+    public static var notFound: Self { Self(rawValue: "not_found") }
 }
 
 /// The kind of change that happened in a room. Later releases may add values.
@@ -1470,6 +1472,8 @@ public struct Presence: JSONRecord {
     public var state: PresenceState { field("state") }
     /// The time at which the user went offline, or 0 if it is unknown or hidden.
     public var lastSeen: Int { field("last_seen") }
+    /// The user has too many watchers, so changes are not pushed. Watch again later.
+    public var tooManyWatchers: Bool? { field("too_many_watchers") }
 }
 
 /// The presence of the users that the request named.
@@ -1913,6 +1917,9 @@ public struct Room: JSONRecord {
     public var active: Int? { field("active") }
     /// The type of the room keeps replies in their threads. Only `get_room` has this field.
     public var threadsApart: Bool? { field("threads_apart") }
+    /// The features that the room's size limits now: push, notices, rings, readers, typing or receipts. Only
+    /// `get_room` has this field.
+    public var limited: [String]? { field("limited") }
     /// The address at which the node serves the picture.
     public var pictureUrl: String? { field("picture_url") }
 }
@@ -2428,6 +2435,8 @@ public struct Typing: JSONRecord {
 
     public var conversation: String { field("conversation") }
     public var userId: String { field("user_id") }
+    /// The member's user name. Nodes before 0.5.0 leave it out.
+    public var name: String? { field("name") }
 }
 
 /// A Message of a later release.
