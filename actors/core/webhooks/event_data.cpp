@@ -41,7 +41,9 @@ struct type_of {
     return event_type::message_created;
   }
 
-  some_type operator()(const wire::tombstone&) const {
+  some_type operator()(const wire::tombstone& x) const {
+    if (x.why == wire::tombstone_kind::hidden) // An edit that later ones have replaced.
+      return std::nullopt;
     return event_type::message_recalled;
   }
 

@@ -36,6 +36,18 @@ class Feed(App):
 
 
 class Leases(Feed):
+    def test_a_late_worker_gets_the_last_eight_edits_of_a_service_and_no_recall(self) -> None:
+        feed = self.feed({"events": ["message.edited", "message.recalled"]})
+        seq = self.send(self.key, self.room, "packed")
+        for stop in range(12):
+            self.does(self.key, f"PATCH conversations/{self.room}/messages/{seq}",
+                      {"text": str(stop)})
+        events = self.drain(feed, 8)
+        while events[-1]["data"].get("text") != "11":
+            events += self.drain(feed, 1)
+        self.assertEqual({x["type"] for x in events}, {"message.edited"})
+        self.assertEqual([int(x["data"]["text"]) for x in events[-8:]], list(range(4, 12)))
+
     def test_a_conversation_waits_until_its_batch_is_confirmed(self) -> None:
         feed = self.feed(MESSAGES)
         self.send(self.ada.token, self.room, "one")

@@ -31,6 +31,10 @@ std::set<user_id> users_mentioned_in(const wire::content& x) {
   return result;
 }
 
+bool is_too_late(const origin& author, time_us age, std::chrono::microseconds limit) {
+  return !author.is_service() && age > limit.count();
+}
+
 } // namespace
 
 revision_requests::revision_requests(room_state& room, room_log& log, lookups& reads,
@@ -53,7 +57,16 @@ bool revision_requests::ready(const waiting_request& x, const wire::revise& body
     return subjects_.know(body.what.target, x.from->user);
   auto& content = body.what.content;
   return subjects_.know(body.what.target) && know_last_version(body.what.target)
-         && (content.has_attachments() || checks_.know_file(x.from->user, content));
+         && (content.has_attachments() || checks_.know_file(x.from->user, content))
+         && (!drops_edit(*x.from, body.what.target) || redaction_.know_versions(body.what.target));
+}
+
+/// A service's edit beyond the limit replaces the oldest one.
+bool revision_requests::drops_edit(const origin& from, seq_t target) {
+  auto of = subjects_.find(target);
+  return from.is_service() && of != nullptr && of->by == from.user
+         && of->now.edits.size() >= limits::edits_per_message
+         && room_.rules.format >= record::format_with_large_rooms;
 }
 
 /// Returns true if the message is known as it is now, or if there is none. Reads it if not.
@@ -176,9 +189,9 @@ bool revision_requests::recall_by_order(const origin& by, std::span<const seq_t>
 complaint revision_requests::edit(const origin& from, wire::revision& what, subject& of) {
   if (of.by != from.user)
     return forbidden("only its author can edit a message", "reply to it instead");
-  if (room_.now.trusted() > of.time + std::chrono::microseconds{limits::edit_within}.count())
+  if (is_too_late(from, room_.now.trusted() - of.time, limits::edit_within))
     return ec::too_late;
-  if (of.now.edits.size() >= limits::edits_per_message)
+  if (of.now.edits.size() >= limits::edits_per_message && !drops_edit(from, what.target))
     return ec::too_many;
   auto& before = edited_->message;
   auto quote_of = [](const wire::content& x) { return x.extra ? x.extra->reply_to : 0; };
@@ -201,6 +214,10 @@ complaint revision_requests::edit(const origin& from, wire::revision& what, subj
     return {ec::unsupported, "a caption for a file needs disk format 12 on all nodes"};
   if (auto code = checks_.may_name(from.user, what.content); code != ec::none)
     return code;
+  if (drops_edit(from, what.target)) {
+    redaction_.drop_oldest_edit(what.target);
+    log_.flush(); // The new edit may put the terms again.
+  }
   put_terms(room_, log_, what.target, what.content);
   if (wire::first_link(what.content.body) != wire::first_link(before.content().body))
     remove_annotation(room_, log_, from, what.target, of, wire::link_preview);
@@ -231,13 +248,13 @@ void revision_requests::move_mentions(user_id by, const wire::content& before,
 }
 
 complaint revision_requests::may_recall(const origin& from, const subject& of) const {
-  constexpr std::chrono::microseconds within = limits::recall_within;
   auto is_own = of.by == from.user;
   auto wrong = room_.allows(from, is_own ? permission::recall_own : permission::recall_others);
   if (wrong == ec::forbidden)
     return wrong;
   if (is_own)
-    return room_.now.trusted() > of.time + within.count() ? ec::too_late : ec::none;
+    return is_too_late(from, room_.now.trusted() - of.time, limits::recall_within) ? ec::too_late
+                                                                                   : ec::none;
   if (wrong == ec::not_member && from.is_service())
     return forbidden("a service recalls others' messages only in a room that it manages",
                      "use an API key with the scopes 'send' and 'rooms'");

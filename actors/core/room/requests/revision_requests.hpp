@@ -24,7 +24,8 @@ namespace parley::core {
 ///
 /// A stored message never changes, but for a recall: that makes tombstones of 5, 9 and 12 where
 /// they stand, so that nobody reads any more what they said. The record of a reaction is
-/// recalled in the same way, and the reaction goes with it.
+/// recalled in the same way, and the reaction goes with it. An edit of a service also becomes a
+/// tombstone once limits::edits_per_message later ones follow it.
 class revision_requests {
 public:
   revision_requests(room_state& room, room_log& log, lookups& reads, subjects& known,
@@ -48,6 +49,7 @@ private:
   };
 
   bool know_last_version(seq_t target);
+  bool drops_edit(const origin& from, seq_t target);
   void revise(const waiting_request& x, const wire::revise& body);
   complaint edit(const origin& from, wire::revision& what, subject& of);
   void move_mentions(user_id by, const wire::content& before, const wire::revision& edit,

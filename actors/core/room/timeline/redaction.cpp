@@ -36,6 +36,25 @@ void note_mentions(const wire::message& x, std::set<user_id>& out) {
       out.insert(user_of(*name));
 }
 
+/// A record's place in a row, which may have several.
+struct located_record {
+  key at;
+  std::vector<frame> records;
+  size_t index = 0;
+};
+
+std::optional<located_record> locate_record(const std::map<key, frame>& rows, conversation_id room,
+                                            seq_t seq) {
+  auto behind = rows.upper_bound(keys::message(room, seq));
+  if (behind == rows.begin())
+    return std::nullopt;
+  auto& [at, row] = *std::prev(behind);
+  located_record result{at, messages_of(row), seq - keys::seq_at_end(at.bytes())};
+  if (result.index >= result.records.size()) // A damaged row has only those before the damage.
+    return std::nullopt;
+  return result;
+}
+
 } // namespace
 
 redaction::redaction(room_state& room, room_log& log, lookups& reads, exactly_once& results,
@@ -70,6 +89,23 @@ bool redaction::know(std::span<const seq_t> targets) {
   if (!rows_ && log_.is_settled())
     load(standing);
   return rows_ != nullptr;
+}
+
+bool redaction::know_versions(seq_t target) {
+  if (rows_ || reads_.hold_up() || !log_.is_settled())
+    return rows_ != nullptr;
+  std::vector<query> queries;
+  for (auto seq : with_edits(target))
+    queries.push_back({.range = keys::messages(room_.id, seq, seq), .whole = true});
+  auto oldest = subjects_.find(target)->now.edits.front();
+  reads_.load(std::move(queries), [this, oldest](const rows& found) {
+    known_rows known;
+    for (auto& result : found.results)
+      for (auto& row : result)
+        known.messages.emplace(row.key, row.value);
+    load_results({oldest}, std::move(known));
+  });
+  return false;
 }
 
 std::vector<seq_t> redaction::with_edits(seq_t target) {
@@ -185,52 +221,75 @@ void redaction::redact(seq_t target, wire::tombstone left) {
   of.last_append = log_.last();
 }
 
-void redaction::erase_words(seq_t target, wire::tombstone left) {
-  auto& rows = *rows_;
-  auto all = with_edits(target);
+redaction::references redaction::references_of(std::span<const seq_t> versions) const {
+  references result;
+  for (auto seq : versions)
+    if (auto found = locate_record(rows_->messages, room_.id, seq)) {
+      auto stored = wire::decode_server(found->records[found->index]);
+      auto& message = std::get<wire::message>(stored->body);
+      note_files(message, result.files);
+      note_mentions(message, result.mentioned);
+      result.texts.push_back(searched_text(message));
+    }
+  return result;
+}
+
+void redaction::put_tombstones(const std::vector<seq_t>& versions, wire::tombstone left) {
   std::set<key> changed;
-  std::set<user_id> mentioned;
-  std::vector<record::named_file> files;
-  std::vector<std::string> texts;
-  for (auto seq : all) {
-    auto behind = rows.messages.upper_bound(keys::message(room_.id, seq));
-    if (behind == rows.messages.begin())
-      continue;
-    auto& [at, row] = *std::prev(behind);
-    auto messages = messages_of(row); // Of a damaged row, those before the damage.
-    auto index = seq - keys::seq_at_end(at.bytes());
-    if (index >= messages.size())
-      continue;
-    auto stored = wire::decode_server(messages[index]);
-    auto& message = std::get<wire::message>(stored->body);
-    note_files(message, files);
-    note_mentions(message, mentioned);
-    texts.push_back(searched_text(message));
-    message.body = left;
-    auto erased = wire::encode_answer(0, message);
-    log_.note_size(seq, messages[index].size_bytes(), erased.size_bytes());
-    messages[index] = std::move(erased);
-    row = join_messages(messages);
-    changed.insert(at);
-  }
-  erase_terms(room_, log_, target, texts, rows.bitmaps);
+  for (auto seq : versions)
+    if (auto found = locate_record(rows_->messages, room_.id, seq)) {
+      auto& bytes = found->records[found->index];
+      auto stored = wire::decode_server(bytes);
+      auto& message = std::get<wire::message>(stored->body);
+      message.body = left;
+      auto erased = wire::encode_answer(0, message);
+      log_.note_size(seq, bytes.size_bytes(), erased.size_bytes());
+      bytes = std::move(erased);
+      rows_->messages.at(found->at) = join_messages(found->records);
+      changed.insert(found->at);
+    }
+  for (auto& at : changed)
+    log_.put_again(at, rows_->messages.at(at));
+  if (room_.rules.forget_digests)
+    results_.forget_digests(versions, rows_->results);
+}
+
+void redaction::erase_file_terms(seq_t target) {
+  for (auto term : file_terms(wire::file_filter::any))
+    log_.rows().erase(keys::posting(room_.id, term, target));
+}
+
+void redaction::erase_words(seq_t target, wire::tombstone left) {
+  auto all = with_edits(target);
+  auto [mentioned, files, texts] = references_of(all);
+  erase_terms(room_, log_, target, texts, rows_->bitmaps);
   if (!files.empty())
-    for (auto term : file_terms(wire::file_filter::any))
-      log_.rows().erase(keys::posting(room_.id, term, target));
-  for (auto& row : rows.reacted[target]) {
+    erase_file_terms(target);
+  for (auto& row : rows_->reacted[target]) {
     log_.rows().erase(row.key);
     log_.flush_if_complete();
   }
   for (auto user : mentioned)
     log_.rows().erase(keys::mention(room_.id, user, target));
   notes_.on_mentions_gone({mentioned.begin(), mentioned.end()});
-  for (auto& at : changed)
-    log_.put_again(at, rows.messages.at(at));
-  if (room_.rules.forget_digests)
-    results_.forget_digests(all, rows.results);
+  put_tombstones(all, left);
   if (!files.empty())
     put_namings(room_, log_, subjects_.find(target)->by,
                 left.expired ? log_.next_version() : left.by, std::move(files));
+}
+
+void redaction::drop_oldest_edit(seq_t target) {
+  auto& of = *subjects_.find(target);
+  std::vector<seq_t> oldest{of.now.edits.front()};
+  of.now.edits.erase(of.now.edits.begin());
+  auto dropped = references_of(oldest);
+  auto kept = references_of(with_edits(target));
+  erase_edit_terms(room_, log_, target, dropped.texts, kept.texts);
+  if (!dropped.files.empty() && kept.files.empty())
+    erase_file_terms(target);
+  put_tombstones(oldest, {wire::tombstone_kind::hidden});
+  put_namings(room_, log_, of.by, log_.next_version(), std::move(dropped.files));
+  subjects_.write(target);
 }
 
 void redaction::leave_thread(seq_t reply, seq_t root) {

@@ -34,6 +34,12 @@ public:
   /// The append with the tombstones is the one that is being built afterwards.
   void redact(seq_t target, wire::tombstone left);
 
+  /// Like know(), for drop_oldest_edit() of a message whose subject is known.
+  bool know_versions(seq_t target);
+
+  /// Makes a tombstone of the edit, and removes the terms and files that only it has.
+  void drop_oldest_edit(seq_t target);
+
   void finish();
 
 private:
@@ -47,7 +53,17 @@ private:
     std::map<seq_t, seq_t> reply_before; ///< For each reply: the one before it in its thread, or 0.
   };
 
+  /// What some versions of a message have put into other rows.
+  struct references {
+    std::set<user_id> mentioned;
+    std::vector<record::named_file> files;
+    std::vector<std::string> texts;
+  };
+
   std::vector<seq_t> with_edits(seq_t target);
+  references references_of(std::span<const seq_t> versions) const;
+  void put_tombstones(const std::vector<seq_t>& versions, wire::tombstone left);
+  void erase_file_terms(seq_t target);
   void load(const std::vector<seq_t>& targets);
   void load_results(const std::set<seq_t>& messages, known_rows rows);
   void mark_gone(seq_t target);

@@ -46,6 +46,15 @@ std::vector<uint64_t> numbers_of_terms(std::string_view text, bool prefixes) {
   return result;
 }
 
+/// Includes prefixes, because --search-prefixes may have been on.
+std::set<uint64_t> possible_terms(const std::vector<std::string>& texts) {
+  std::set<uint64_t> result;
+  for (auto& text : texts)
+    for (auto term : numbers_of_terms(text, true))
+      result.insert(term);
+  return result;
+}
+
 /// Erasing from a block takes a read for each term, so blocks have no long or disappearing texts.
 /// Retention would leave the bits of deleted messages.
 bool takes_term_list(const room_state& room, seq_t seq, std::string_view text) {
@@ -105,13 +114,9 @@ void add_bitmap_queries(const room_state& room, const wire::message& x, std::vec
 
 void erase_terms(const room_state& room, room_log& log, seq_t seq,
                  const std::vector<std::string>& texts, term_bitmaps& bitmaps) {
-  std::set<uint64_t> terms;
-  for (auto& text : texts)
-    for (auto term : numbers_of_terms(text, true)) // --search-prefixes may be off by now.
-      terms.insert(term);
   if (auto from = room.conversation->terms_from; from != 0 && seq >= from)
     log.rows().erase(term_rows::list_key(room.id, seq));
-  for (auto term : terms) {
+  for (auto term : possible_terms(texts)) {
     log.rows().erase(keys::posting(room.id, term, seq));
     auto range = term_rows::bitmap_with(room.id, term, seq);
     if (auto at = bitmaps.lower_bound(range.from); at != bitmaps.end() && at->first < range.to) {
@@ -126,6 +131,17 @@ void erase_terms(const room_state& room, room_log& log, seq_t seq,
     }
     log.flush_if_complete();
   }
+}
+
+void erase_edit_terms(const room_state& room, room_log& log, seq_t seq,
+                      const std::vector<std::string>& dropped,
+                      const std::vector<std::string>& kept) {
+  auto needed = possible_terms(kept);
+  for (auto term : possible_terms(dropped))
+    if (!needed.contains(term)) {
+      log.rows().erase(keys::posting(room.id, term, seq));
+      log.flush_if_complete();
+    }
 }
 
 } // namespace parley::core

@@ -31,4 +31,9 @@ void add_bitmap_queries(const room_state& room, const wire::message& x, std::vec
 void erase_terms(const room_state& room, room_log& log, seq_t seq,
                  const std::vector<std::string>& texts, term_bitmaps& bitmaps);
 
+/// Erases the terms of dropped edits that no kept version has. The terms of edits are in no block.
+void erase_edit_terms(const room_state& room, room_log& log, seq_t seq,
+                      const std::vector<std::string>& dropped,
+                      const std::vector<std::string>& kept);
+
 } // namespace parley::core

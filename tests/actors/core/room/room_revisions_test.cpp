@@ -142,6 +142,32 @@ BOOST_AUTO_TEST_CASE(a_message_is_edited_so_many_times) {
   BOOST_TEST(edit("ada", seq, "once more") == ec::too_many);
 }
 
+BOOST_AUTO_TEST_CASE(a_service_edits_for_ever_and_a_recall_erases_every_version) {
+  rules.search = rules.forget_digests = true;
+  rules.format = 13;
+  say("ada", wire::invite{id, {"service"}});
+  auto seq = write("service", "parcel packed");
+  auto is_indexed = [this](const std::string& word) {
+    return !rows_in(keys::postings(id, number_of_term(word), UINT64_MAX)).empty();
+  };
+  auto stop = [](int i) { return "stop" + std::to_string(100 + i); };
+  for (int i = 0; i < 30; ++i) {
+    pass(72h);
+    BOOST_REQUIRE(edit("service", seq, "parcel at " + stop(i)) == ec::none);
+    BOOST_TEST(text_shown(seq) == "parcel at " + stop(i));
+    if (i % 7 == 0)
+      wake();
+  }
+  BOOST_TEST(is_indexed("at"));
+  for (int i = 0; i < 30; ++i)
+    BOOST_TEST((on_disk(stop(i)) == (i >= 22) && is_indexed(stop(i)) == (i >= 22)), stop(i));
+  BOOST_TEST(recall("service", seq) == ec::none);
+  BOOST_TEST((!on_disk("parcel") && !is_indexed("at") && !is_indexed(stop(29))));
+  for (auto& x : rows_in(keys::client_ids(id, user_of("service"))))
+    for (auto& one : record::decode_client_ids(x.value.bytes()))
+      BOOST_TEST((one.digest == 0u || one.seq == seq + 31));
+}
+
 BOOST_AUTO_TEST_CASE(a_recall_leaves_nothing_that_tells_what_was_said) {
   rules.search = rules.forget_digests = true;
   wake();
