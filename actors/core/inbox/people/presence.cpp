@@ -67,6 +67,7 @@ void presence::write_note(const acquaintance& to, note_kind kind) {
   if (to.may_see(state_.visibility())) {
     x.state = pace_.told();
     x.last_seen = last_seen();
+    x.too_many_watchers = !to.told && !to.contact && !people_.has_space_for_stranger();
   } else if (to.blocked && state_.visibility() != wire::visibility::nobody) {
     x.last_seen = to.seen;
   }
@@ -277,6 +278,7 @@ void presence::learn(const presence_note& x) {
       if (person.user == x.user) {
         person.state = x.state;
         person.last_seen = x.last_seen;
+        person.too_many_watchers = x.too_many_watchers;
         person.known = true;
       }
   answer_inquiries();
@@ -288,7 +290,8 @@ void presence::answer_inquiries() {
     for (auto& person : x.people) {
       if (!person.known)
         return false;
-      found.found.push_back({person.user, person.name, person.state, person.last_seen});
+      found.found.push_back(
+        {person.user, person.name, person.state, person.last_seen, person.too_many_watchers});
     }
     io_.answer(x.asked, std::move(found));
     return true;

@@ -90,6 +90,7 @@ private:
       wire::presence_state state = wire::presence_state::offline;
       time_us last_seen = 0;
       bool known = false;
+      bool too_many_watchers = false;
     };
 
     waiting_request asked;

@@ -123,4 +123,15 @@ BOOST_AUTO_TEST_CASE(a_crowd_is_answered_but_only_so_many_are_told) {
   BOOST_TEST(notes == 2 * limits::watchers_per_user); // And as many hear that nobody is there.
 }
 
+BOOST_AUTO_TEST_CASE(a_watcher_beyond_the_limit_learns_that_no_changes_follow) {
+  auto ada = come("ada");
+  show_to(ada, wire::visibility::everyone);
+  for (uint64_t i = 0; i < 1023; ++i)
+    deliver({user_of("ada"),
+             presence_note{.kind = note_kind::ask, .user = {7, i}, .epoch = 1, .watches = true}});
+  mail.clear();
+  BOOST_TEST(ask(come("bob"), {"ada"}, wish::watch).at(0) == "ada online");
+  BOOST_TEST(ask(come("eve"), {"ada"}, wish::watch).at(0) == "ada online, too many watchers");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -26,6 +26,7 @@ using strings = std::vector<std::string>;
 inline std::string in_words(const wire::presence& x) {
   auto words = std::string{x.name};
   words += x.state == state::online ? " online" : x.state == state::away ? " away" : " offline";
+  words += x.too_many_watchers ? ", too many watchers" : "";
   return x.last_seen == 0 ? words : words + ", seen";
 }
 
