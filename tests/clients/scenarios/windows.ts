@@ -109,6 +109,24 @@ export const windows: Scenario[] = [{
     assert.deepEqual((await ada.call("window", { to })).typing, []);
   },
 }, {
+  rule: "W3", claim: "a view shows the typing and the receipt of a member beyond the first page", needs: "windows",
+  async run({ ada, bob, node }) {
+    const others: User[] = [];
+    while (others.length < 40)
+      others.push(await User.create(node));
+    const to = await createRoom(bob, [ada, ...others]);
+    const { members } = await bob.http<{ members: { name: string }[] }>("GET", `rooms/${to}/members?limit=32`);
+    const last = others.find(x => !members.some(y => y.name === x.name))!;
+    await ada.send(to, "one");
+    await ada.sees(to, x => x.messages.at(-1)?.receipt, "sent");
+    await eventually(async () => {
+      await last.http("POST", `conversations/${to}/typing`);
+      assert.ok(ada.lines.some(x => x.window?.typing[0] === last.name), "nobody was typing");
+    });
+    await last.http("POST", "read");
+    await ada.sees(to, x => x.messages.at(-1)?.receipt, "read");
+  },
+}, {
   rule: "W4", claim: "a view has the name of a member who has just come", needs: "windows",
   async run({ ada, bob, node }) {
     const [to, cleo] = [await createRoom(bob, [ada]), await User.create(node)];

@@ -240,7 +240,7 @@ void screen::show(const wire::receipt& x) {
 }
 
 void screen::show(const wire::typing& x) {
-  auto who = names_.name_of(x.user);
+  auto who = x.name.empty() ? names_.name_of(x.user) : std::string{x.name};
   if (who && here_ && here_->id == x.conversation)
     note("  " + *who + " is writing");
 }

@@ -493,7 +493,7 @@ export class ChatCore extends Emitter<Events> {
     if (member === "receipt") {
       this.conversation(value.conversation).receipt(value);
     } else if (member === "typing") {
-      void this.conversation(value.conversation).typed(value.user_id);
+      void this.conversation(value.conversation).typed(value.user_id, value.name);
     } else if (member === "signal" || member === "scheduled") {
       this.conversation(value.conversation).emit(member, value);
     } else if (member === "hidden") {

@@ -322,11 +322,12 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   }
 
   /** @internal */
-  async typed(user: string): Promise<void> {
-    if (!this.nameOf(user))
+  async typed(user: string, name = this.nameOf(user)): Promise<void> {
+    if (!name)
       await this.loadMembers();
-    if (this.nameOf(user))
-      this.emit("typing", this.nameOf(user));
+    name ||= this.nameOf(user);
+    if (name)
+      this.emit("typing", name);
   }
 
   /** @internal Loads their names and receipts, and the user's permissions. */

@@ -48,7 +48,10 @@ class Members extends Live {
   void receive(ServerFrame frame) {
     if (mayChangeMembers(frame, _id)) _doubt.raise();
     if (frame.receipt case final x? when x.conversation == _id) _raise(x.userId, x.delivered, x.read);
-    if (frame.typing case final x? when x.conversation == _id) _typingUntil[x.userId] = steadyTime() + typingLasts;
+    if (frame.typing case final x? when x.conversation == _id) {
+      _typingUntil[x.userId] = steadyTime() + typingLasts;
+      if (x.name case final name?) _names[x.userId] = name;
+    }
     if (frame.message ?? frame.live case final ContentMessage x when x.conversation == _id) {
       _typingUntil.remove(x.senderId);
       // Writing counts as reading.
@@ -61,7 +64,7 @@ class Members extends Live {
   Future<void> refresh() => _doubt.settle(() async {
     final found = (await session.ask('members', {'room': _id, 'limit': maxMembersWithReceipts}))?.members;
     _names.clear();
-    if (found != null && found.total <= maxMembersWithReceipts) {
+    if (found != null) {
       for (final x in found.members) {
         _names[x.userId] = x.name;
         _raise(x.userId, x.delivered, x.read);

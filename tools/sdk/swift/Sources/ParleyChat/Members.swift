@@ -42,6 +42,7 @@ final class Members: Live {
         if let x = frame.receipt, x.conversation == id { raise(x.userId, x.delivered, x.read) }
         if let x = frame.typing, x.conversation == id, x.userId != session.ownId {
             typingUntil[x.userId] = steadyTime() + Limits.typingLasts
+            if let name = x.name { names[x.userId] = name }
         }
         if let x = (frame.message ?? frame.live)?.content, x.conversation == id {
             typingUntil[x.senderId] = nil
@@ -54,7 +55,7 @@ final class Members: Live {
         try await doubt.settle {
             let page = try await session.ask("members", ["room": id, "limit": Limits.maxMembersWithReceipts])?.members
             names = [:]
-            for member in page?.members ?? [] where page?.total ?? 0 <= Limits.maxMembersWithReceipts {
+            for member in page?.members ?? [] {
                 names[member.userId] = member.name
                 raise(member.userId, member.delivered, member.read)
             }

@@ -39,8 +39,9 @@ internal class Members(session: Session, private val rows: Rows, private val id:
     override fun receive(frame: ServerFrame) {
         if (mayChangeMembers(frame, id)) doubt.raise()
         frame.receipt?.run { if (conversation == id) raise(userId, delivered, read) }
-        frame.typing?.run {
-            if (conversation == id && userId != ownId) typingUntil[userId] = steadyTime() + TYPING_LASTS
+        frame.typing?.takeIf { it.conversation == id && it.userId != ownId }?.run {
+            typingUntil[userId] = steadyTime() + TYPING_LASTS
+            name?.let { names[userId] = it }
         }
         ((frame.message ?: frame.live) as? ContentMessage)?.takeIf { it.conversation == id }?.run {
             typingUntil -= senderId
@@ -52,7 +53,7 @@ internal class Members(session: Session, private val rows: Rows, private val id:
     override suspend fun refresh() = doubt.settle {
         val page = session.ask("members", mapOf("room" to id, "limit" to MAX_MEMBERS_WITH_RECEIPTS))?.members
         names.clear()
-        for (member in page?.takeIf { it.total <= MAX_MEMBERS_WITH_RECEIPTS }?.members.orEmpty()) {
+        for (member in page?.members.orEmpty()) {
             names[member.userId] = member.name
             raise(member.userId, member.delivered, member.read)
         }
