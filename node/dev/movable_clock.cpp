@@ -70,7 +70,7 @@ status movable_clock::find_next(time_us now, time_us& out) {
   };
   auto take_note = [&out](std::string_view, std::string_view value) {
     if (auto x = record::decode<record::outbox>(value);
-        x && (!x->note.users.empty() || !x->absence.users.empty()))
+        x && (!x->note.empty() || !x->absence.users.empty()))
       out = std::min(out, x->note.due);
     return true;
   };

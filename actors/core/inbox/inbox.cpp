@@ -109,6 +109,8 @@ void inbox::start(moment now, actions& out) {
 }
 
 void inbox::take_early_events() {
+  if (!loaded_ && !early_.empty() && std::ranges::all_of(early_, is_fan_out))
+    state_.last_used -= limits::inbox_idle; // A large room must not keep all its inboxes awake.
   loaded_ = true;
   holds_events_ = false;
   auto events = std::exchange(early_, {});

@@ -4,6 +4,7 @@
 #include "actors/core/base/earliest.hpp"
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/room/room_access.hpp"
+#include "actors/core/room/size_limits.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
@@ -36,7 +37,7 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       redaction_(state_, log_, reads_, results_, subjects_, notes_),
       threads_(state_, log_, reads_, subjects_), late_(state_, log_, reads_),
       sends_(state_, log_, checks_, results_, away_, notes_, online_, pace_, threads_, late_),
-      lists_(state_, log_, reads_), history_(state_, log_, reads_),
+      lists_(state_, log_, reads_, online_), history_(state_, log_, reads_),
       tasks_(state_, log_, reads_, redaction_, notes_, backlog_), indexer_(state_, log_, reads_) {
   // nop
 }
@@ -294,7 +295,7 @@ void room::on(const receipt& x) {
     latest.blocked = x.blocked;
     return;
   }
-  if (cursors_.merge(x) != nullptr && state_.members.size() <= limits::receipt_members)
+  if (cursors_.merge(x) != nullptr && !is_limited::receipts(online_))
     cursors_.tell(x.user, online_);
 }
 

@@ -154,6 +154,8 @@ struct has_spans {
 uint16_t format_of(const wire::client_body& x) {
   if (x.visit(has_exact_list_field{}))
     return record::format_with_list_index;
+  if (auto type = std::get_if<wire::room_type>(&x); type != nullptr && type->push_every_message)
+    return record::format_with_large_rooms;
   if (has_additions(x))
     return record::format_with_additions;
   if (x.visit(has_policy_field{}))

@@ -34,7 +34,8 @@ uint8_t rank_of(const wire::typed_role& x) {
 } // namespace
 
 ec apply(const wire::room_type& x, rights_settings& to) {
-  room_type made{std::string{x.type}, {}, x.hide_member_events, x.threads_apart};
+  room_type made{
+    std::string{x.type}, {}, x.hide_member_events, x.threads_apart, x.push_every_message};
   for (auto& role : x.roles)
     made.roles.push_back({std::string{role.name}, rank_of(role), set_named(permissions, role.can)});
   return put_named(std::move(made), to.room_types, limits::room_types);
@@ -57,7 +58,8 @@ ec apply(const wire::delete_profile& x, rights_settings& to) {
 wire::rights shown(const rights_settings& x) {
   wire::rights result;
   for (auto& type : x.room_types) {
-    result.room_types.push_back({type.name, {}, type.hide_member_events, type.threads_apart});
+    result.room_types.push_back(
+      {type.name, {}, type.hide_member_events, type.threads_apart, type.push_every_message});
     for (auto& role : type.roles)
       result.room_types.back().roles.push_back(
         {role.name, names_in(permissions, role.can), role.rank});

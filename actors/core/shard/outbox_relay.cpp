@@ -95,6 +95,8 @@ void outbox_relay::on(outbox_added&& x) {
   }
   if (!added)
     return;
+  if (mine.row.note.fan_out)
+    return add_fan_out(key);
   if (mine.row.walk.service)
     next_broadcast(key.first);
   else if (std::chrono::microseconds early{mine.row.note.due - now_.trusted()}; early.count() > 0)
@@ -109,22 +111,36 @@ void outbox_relay::on(const outbox_confirmed& x) {
   if (at == rows_.end())
     return;
   auto& row = at->second;
-  if (row.missing.erase(x.user) == 0 || !row.missing.empty())
+  if (row.missing.erase(x.user) == 0)
+    return;
+  if (row.row.note.after)
+    note_fan_out_progress(row);
+  if (!row.missing.empty() || row.row.note.fan_out)
     return;
   if (row.row.walk.service)
     return page_done(row);
   answer(row, row.pending);
   if (row.room_waits)
     out_->rooms.push_back({x.conversation, outbox_delivered{x.version}});
-  delivered_[at->first] = 0;
   wiping_ -= row.row.wiped.size();
-  rows_.erase(at);
-  erase_rows();
+  finish(at->first);
   read_wipes();
   for (at = rows_.lower_bound({x.conversation, x.version});
        at != rows_.end() && at->first.first == x.conversation; ++at)
     if (at->second.tries == 0 && !at->second.row.holders.empty())
       deliver(at->second);
+}
+
+void outbox_relay::save_progress(const record::outbox& x) {
+  effect progress;
+  progress.put(keys::outbox(x.conversation, x.version), record::encode(x));
+  out_->appends.push_back({shard_, epoch_, writer_, ++appends_, std::move(progress)});
+}
+
+void outbox_relay::finish(row_key of) {
+  delivered_[of] = 0;
+  rows_.erase(of);
+  erase_rows();
 }
 
 void outbox_relay::erase_rows() {
@@ -169,6 +185,8 @@ void outbox_relay::on(const tick& x) {
     erase_rows();
   if (now_.steady >= read_wipes_at_)
     read_wipes();
+  if (now_.steady >= read_members_at_)
+    read_members();
 }
 
 void outbox_relay::deliver(delivery& x) {
@@ -226,15 +244,18 @@ void outbox_relay::deliver_tenant_order(const delivery& x) {
   }
 }
 
+void outbox_relay::send_note(const record::outbox& x, user_id to) {
+  record::push_note note{x.note.seq, x.note.due, x.note.ring, x.note.crowded};
+  note.fan_out = static_cast<bool>(x.note.after);
+  out_->inboxes.push_back({to, missed_messages{x.conversation, x.version, std::move(note)}});
+}
+
 /// Rows about one token go in order: a claim behind its release would stay for ever.
 void outbox_relay::deliver_push_rows(const delivery& x) {
   auto& row = x.row;
   for (auto user : row.note.users)
     if (x.missing.contains(user))
-      out_->inboxes.push_back(
-        {user, missed_messages{row.conversation,
-                               row.version,
-                               {row.note.seq, row.note.due, row.note.ring, row.note.crowded}}});
+      send_note(row, user);
   auto is_alike = [&row](const auto& y) { return y.second.row.claim.token == row.claim.token; };
   if (row.claim.user
       && std::none_of(rows_.lower_bound({row.conversation, 0}),
@@ -260,7 +281,7 @@ bool outbox_relay::waits_for_earlier(const record::outbox& x, user_id guest) con
 bool outbox_relay::may_be_copied(const record::outbox& x) const {
   auto is_news = [](const auto& y) {
     auto& row = y.second.row;
-    return row.wipe.by.empty() && !row.closing && row.note.users.empty() && row.ordered.empty();
+    return row.wipe.by.empty() && !row.closing && row.note.empty() && row.ordered.empty();
   };
   return std::any_of(rows_.lower_bound({x.conversation, 0}),
                      rows_.lower_bound({x.conversation, x.version}), is_news);
@@ -281,7 +302,7 @@ void outbox_relay::answer(delivery& x, bool pending) {
 }
 
 std::chrono::microseconds outbox_relay::next_deadline() const {
-  auto next = std::min(erase_at_, read_wipes_at_);
+  auto next = std::min({erase_at_, read_wipes_at_, read_members_at_});
   for (auto& [key, row] : rows_)
     next = std::min({next, row.answer_at, row.repeat_at, row.next_page_at});
   return next;

@@ -19,6 +19,8 @@ namespace parley::core {
 /// A broadcast is one row, too: it names nobody, and says how far it has come through the
 /// accounts of all shards (outbox_relay_broadcast.cpp).
 ///
+/// The push note of a large room pages through its members (outbox_relay_fan_out.cpp).
+///
 /// Orders to wipe wake rooms, so only some are under way. The others stay on the disk until there
 /// is space (outbox_relay_wipes.cpp).
 ///
@@ -88,6 +90,14 @@ private:
   void page_came(const row_key& of, const rows& found);
   void dispatch_page(delivery& x);
   void page_done(delivery& x);
+  void add_fan_out(const row_key& of);
+  std::optional<row_key> next_fan_out() const;
+  void read_members();
+  void take_members(delivery& x, const std::vector<row>& page);
+  void note_fan_out_progress(const delivery& x);
+  void send_note(const record::outbox& x, user_id to);
+  void save_progress(const record::outbox& x);
+  void finish(row_key of);
   void load_rows(query what, std::function<void(const rows&)> then);
   void answer(delivery& x, bool pending);
   void erase_rows();
@@ -105,6 +115,11 @@ private:
   std::optional<key> wipes_from_; ///< The first order to wipe that stays on the disk.
   bool reading_wipes_ = false;
   std::chrono::microseconds read_wipes_at_ = never; ///< After a read has failed.
+  std::set<row_key> fan_outs_; ///< The notes that have further members to read.
+  conversation_id last_fanned_out_;
+  bool reading_members_ = false;
+  std::chrono::microseconds read_members_at_ = never;
+  std::chrono::microseconds paced_until_{};
   moment now_;
   actions* out_ = nullptr;
 };

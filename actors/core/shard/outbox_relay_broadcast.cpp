@@ -165,14 +165,10 @@ void outbox_relay::page_done(delivery& x) {
   auto share = limits::broadcast_page_every * std::exchange(x.page, {}).size();
   row_key key{x.row.conversation, x.row.version};
   if (x.row.walk.shard.value >= shard_count) {
-    delivered_[key] = 0;
-    rows_.erase(key);
-    erase_rows();
+    finish(key);
     return next_broadcast(key.first);
   }
-  effect progress;
-  progress.put(keys::outbox(key.first, key.second), record::encode(x.row));
-  out_->appends.push_back({shard_, epoch_, writer_, ++appends_, std::move(progress)});
+  save_progress(x.row);
   x.next_page_at = now_.steady + std::chrono::microseconds{share} / limits::broadcast_page;
 }
 

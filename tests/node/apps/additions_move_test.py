@@ -186,6 +186,13 @@ class Additions(Transfers):
         self.imports(lines)
         self.assert_lines(self.exported()[-6:], lines)
 
+    def test_a_room_type_still_pushes_every_message(self) -> None:
+        self.does(self.key, "PUT room-types/news", {"push_every_message": True})
+        self.make_room(type="news")
+        self.move()
+        self.assertIn(("news", True), [(x.get("room_type"), x.get("push_every_message"))
+                                       for x in self.exported()])
+
     def test_replies_apart_are_not_unread_and_mark_nothing_as_read(self) -> None:
         self.does(self.key, "PUT room-types/tidy", {"threads_apart": True})
         self.make_room(type="tidy")

@@ -178,6 +178,16 @@ class Requests(unittest.TestCase):
         body = {"title": "order", "members": [x.name for x in members], **settings}
         return self.does(self.key, f"PUT rooms/key:{unique('room')}", body)["room"]
 
+    def large_room(self, *members: User, **settings: Any) -> str:
+        """A managed room with 300 further members."""
+        crowd = [f"id:crowd{x}" for x in range(300)]
+        for x in crowd:
+            self.does(self.key, f"PUT users/{x}", {})
+        room = self.managed_room(*members, **settings)
+        for half in (crowd[:150], crowd[150:]):
+            self.does(self.key, f"POST rooms/{room}/members", {"members": half})
+        return room
+
     def owned_room(self, *members: User) -> str:
         """The service `shop` owns it."""
         body = {"title": "desk", "members": [x.id for x in members]}

@@ -50,6 +50,19 @@ class Cluster(ClusterApp, Phones):
             readers[self.chat(sender, user, "hello")[0]] = user
         return readers
 
+    def test_an_announcement_to_a_large_room_outlives_its_leader(self) -> None:
+        self.node = self.leading_node()
+        phones = {x: self.phone(x) for x in (self.user() for _ in range(30))}
+        room = self.large_room(*phones)
+        victim, before = self.leader_of(room), len(self.doubles.pushes)
+        seq = self.send(self.key, room, "closed tomorrow", mention_all=True)
+        wait_until(lambda: len(self.doubles.pushes) > before)
+        victim.kill()
+        for phone in phones.values():
+            phone.gets(patience=RETRY_PATIENCE, conversation=room, seq=seq)
+        victim.start()
+        self.leading_node()
+
     def test_no_unread_message_is_without_a_notification_after_kills_of_the_leader(self) -> None:
         for _ in range(20 if LONG else 2):
             victim = self.leading_node()

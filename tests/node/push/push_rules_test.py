@@ -41,6 +41,36 @@ class Additions(PushApp):
         phone.gets(conversation=room, kind="withdrawal")
 
 
+class LargeRooms(PushApp):
+    def limited(self, room: str) -> list[str]:
+        return self.does(self.bob.token, f"GET rooms/{room}")["limited"]
+
+    def test_only_mentions_notify_and_one_of_all_reaches_those_who_allow_it(self) -> None:
+        room = self.large_room(self.ada, self.bob)
+        phone, muted = self.phone(self.bob), self.phone(self.ada)
+        self.does(self.ada.token, f"PATCH conversations/{room}", {"notify": "none"})
+        self.assertIn("push", self.limited(room))
+        seq = self.send(self.key, room, "closed tomorrow", mention_all=True)
+        self.send(self.key, room, "chatter")
+        self.assertEqual(phone.gets(conversation=room, seq=seq, kind="mention").badge, 1)
+        self.does(self.key, f"DELETE conversations/{room}/messages/{seq}")
+        self.assertEqual(phone.gets(conversation=room, kind="deleted").badge, 0)
+        self.assertEqual((set(phone.shown(room)), muted.shown(room)), ({seq}, []))
+
+    def test_a_room_type_asks_for_every_message(self) -> None:
+        self.does(add_key(self.node, "configure"), "PUT room-types/news",
+                  {"push_every_message": True})
+        room = self.large_room(self.ada, self.bob, type="news")
+        phone = self.phone(self.bob)
+        self.assertNotIn("push", self.limited(room))
+        seq = self.send(self.ada.token, room, "hello")
+        self.assertEqual(phone.gets(conversation=room, seq=seq, kind="message").badge, 1)
+        said = self.node.ctl("push", "test", self.bob.name, "--conversation", room)
+        self.assertTrue(said["notifies"])
+        self.read(self.bob, room, seq)
+        phone.gets(conversation=room, kind="withdrawal")
+
+
 class Tokens(PushApp):
     def assert_only_reaches(self, phone: Phone, gone: Phone) -> None:
         self.catch_up(self.bob, phone)

@@ -167,7 +167,8 @@ void plan_room_type(table& in, plan& out) {
   wire::room_type x{in.name(),
                     {},
                     in.flag("hide_member_events").value_or(false),
-                    in.flag("threads_apart").value_or(false)};
+                    in.flag("threads_apart").value_or(false),
+                    in.flag("push_every_message").value_or(false)};
   refuse_complaint(in, core::check_policy(x));
   for (auto& role : in.list("roles")) {
     x.roles.push_back({role.text("name"), role.texts("can"), role.number("rank")});

@@ -82,7 +82,7 @@ void alert_reviews::finish(conversation_id id, cause why, const rows& found) {
     cursors_.note_own(id, listed, seen.member->own->seen, seen.member->own->seen_ordinal);
   auto& x = book_.at(id);
   auto crowded =
-    why.notes.crowded.value_or(x.uncounted ? seen.members > limits::notified_members : x.crowded);
+    why.notes.crowded.value_or(x.uncounted ? seen.is_crowded(state_.settings) : x.crowded);
   if (auto need = alert_rules{state_, people_, listed.box, seen, crowded}.review(x, why.notes))
     for (auto& device : tokens_.all().devices)
       if (tokens_.token_for(device.id, kind_of_push(x, *need)) != nullptr)
@@ -116,7 +116,7 @@ void alert_reviews::explain(uint64_t ticket, conversation_id id) {
       return state_.out->outcomes.push_back({ticket, found.code});
     conversation_excerpt seen{found};
     auto& box = state_.list.at(id).box;
-    auto why = alert_rules{state_, people_, box, seen, seen.members > limits::notified_members}
+    auto why = alert_rules{state_, people_, box, seen, seen.is_crowded(state_.settings)}
                  .why_not(seen.head)
                  .reason;
     if (seen.head.seq <= box.read_seq && seen.head.sender != state_.id && box.left == 0)

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/push/alert_rules.hpp"
 
 #include "actors/core/inbox/list/mentions.hpp"
+#include "actors/core/policy/push_scope.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -115,14 +116,18 @@ const wire::message* conversation_excerpt::find(seq_t seq) const {
   return at == messages.end() ? nullptr : &at->second;
 }
 
+bool conversation_excerpt::is_crowded(const settings_ptr& settings) const {
+  return pushes_only_mentions(
+    members, room && settings ? find_named(settings->rights.room_types, room->type) : nullptr);
+}
+
 // -- the rules --------------------------------------------------------------------------------
 
 alert_rules::alert_rules(const inbox_state& state, presence& people, const record::mailbox& box,
                          const conversation_excerpt& seen, bool crowded)
     : state_(state), people_(people), box_(box), seen_(seen), crowded_(crowded),
       mentions_(seen.by_name) {
-  if (!crowded)
-    mentions_.insert(seen.of_all.begin(), seen.of_all.end());
+  mentions_.insert(seen.of_all.begin(), seen.of_all.end());
   std::erase_if(mentions_, [&](auto& x) {
     auto by = x.second.by;
     return x.first <= box.read_seq || by == state.id || seen.excluded.is_uncounted(x.first)
@@ -185,9 +190,8 @@ alert_rule alert_rules::why_not(const wire::message& x) const {
   if (!counts_only_mentions() || mentions_user(x))
     return {};
   if (crowded_)
-    return {
-      "large_room",
-      "it has no mention that the user allows, and in so large a room only those by name notify"};
+    return {"large_room",
+            "it has no mention that the user allows, and in so large a room only mentions notify"};
   return {"notify_mentions",
           "it has no mention that the user allows, and the user has set 'notify' to mentions"};
 }
@@ -261,7 +265,8 @@ std::optional<record::need> alert_rules::review(record::alerted& x,
   x.crowded = crowded_;
   x.changed = result ? now : x.changed;
   x.review_at = kind == alert_kind::ring ? after(seen_.find(seq)->time, limits::ring_for) : 0;
-  auto is_all_read = seq == 0 && (unread() == 0 || (crowded_ && seen_.by_name.empty()));
+  auto is_all_read =
+    seq == 0 && (unread() == 0 || (crowded_ && seen_.by_name.empty() && seen_.of_all.empty()));
   x.highest = std::max(x.highest, seq); // A withdrawal names it.
   x.noted = is_all_read ? 0 : std::max(x.noted, notes.seq);
   return result;

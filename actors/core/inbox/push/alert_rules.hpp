@@ -31,6 +31,9 @@ public:
   /// Returns null if it was not read.
   const wire::message* find(seq_t seq) const;
 
+  /// Returns true if only mentions notify. The members must have been counted.
+  bool is_crowded(const settings_ptr& settings) const;
+
   std::optional<record::conversation> room;
   std::optional<record::member> member; ///< The user.
   seq_t first = 0;                      ///< Retention has deleted what is before it.

@@ -77,7 +77,8 @@ void pushes::execute(uint64_t ticket, const test_push& x) {
 void pushes::on(const missed_messages& x) {
   if (state_.failed() || state_.writes_fail)
     return;
-  state_.use();
+  if (!x.what.fan_out)
+    state_.use();
   if (parts_ && parts_->tokens.any())
     return parts_->reviews.take(x);
   io_.commit({}, [this, x] {
@@ -123,8 +124,7 @@ wire::delivery_step pushes::explain(const conversation_excerpt& seen, const wire
   return push_step(
     {.message = x,
      .alert = known != nullptr ? *known : none,
-     .rule =
-       alert_rules{state_, people_, box, seen, seen.members > limits::notified_members}.why_not(x),
+     .rule = alert_rules{state_, people_, box, seen, seen.is_crowded(state_.settings)}.why_not(x),
      .why_no_device = made().tokens.why_no_device(),
      .had_token = state_.account->has_push,
      .is_read = x.seq <= std::max(box.read_seq, seen.read),

@@ -1,5 +1,6 @@
 #include "actors/core/room/members/absentees.hpp"
 
+#include "actors/core/room/size_limits.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/rooms.hpp"
@@ -39,7 +40,7 @@ void absentees::note(const origin& from, const wire::content& what) {
       if (auto name = normalize_name(given); name && room_.members.current(user_of(*name)))
         mentioned.insert(user_of(*name));
   std::vector<record::absence::user> absent;
-  auto is_large = room_.members.size() > limits::noticed_members;
+  auto is_large = is_limited::notices(room_);
   auto note = [&](user_id user, bool by_name) {
     if (user == from.user || online_.has(user) || room_.members.find(user)->block_of(from.user))
       return;
@@ -64,7 +65,7 @@ void absentees::note(const origin& from, const wire::content& what) {
 }
 
 void absentees::note_gone(user_id user) {
-  if (!is_wanted() || room_.failed() || room_.members.size() > limits::noticed_members)
+  if (!is_wanted() || room_.failed() || is_limited::notices(room_))
     return;
   auto member = room_.members.current(user);
   auto missed = member != nullptr && last_.by != user

@@ -3,18 +3,19 @@
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/refusals.hpp"
+#include "actors/core/room/size_limits.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/requests.hpp"
-#include "schema/limits/rooms.hpp"
 
 #include <algorithm>
 
 namespace parley::core {
 
-list_requests::list_requests(room_state& room, room_log& log, lookups& reads)
-    : room_(room), log_(log), reads_(reads) {
+list_requests::list_requests(room_state& room, room_log& log, lookups& reads,
+                             const audience& online)
+    : room_(room), log_(log), reads_(reads), online_(online) {
   // nop
 }
 
@@ -26,6 +27,7 @@ void list_requests::decide(const waiting_request& x, const wire::get_room&) {
   auto shown = room_of(room_.id, *room_.conversation, x.from->is_service());
   shown.data = room_.conversation->data;
   shown.threads_apart = room_.type() != nullptr && room_.type()->threads_apart;
+  shown.limited = limited_features(room_, online_);
   shown.tenant = x.from->is_service() ? room_.tenant : std::string_view{};
   shown.can = names_in(permissions, room_.can(*x.from));
   if (room_.allows(*x.from, permission::see_members) != ec::none)
@@ -72,7 +74,7 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
   auto is_admin = room_.has_rank_for(*x.from, permission::see_log);
   for (auto user : users) {
     auto& member = *room_.members.find(user);
-    auto reach = total <= limits::readers_members ? room_.reach_of(user, asker) : record::reach{};
+    auto reach = is_limited::readers(room_) ? record::reach{} : room_.reach_of(user, asker);
     page.members.push_back({user, member.name, member.owner, reach.delivered, reach.read,
                             member.role(), is_admin || user == asker ? member.muted_until : 0,
                             is_admin ? member.since : 0});
@@ -142,7 +144,7 @@ void list_requests::decide(const waiting_request& x, const wire::list_readers& b
     return log_.refuse(x, ec::not_member);
   if (auto wrong = room_.allows(*x.from, permission::see_members); wrong != ec::none)
     return log_.refuse(x, wrong);
-  if (room_.members.size() > limits::readers_members)
+  if (is_limited::readers(room_))
     return log_.refuse(x, ec::too_many_members);
   if (body.seq > room_.committed_head || !room_.is_for(x.from->user, body.seq))
     return log_.refuse(x, ec::unknown_message);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/room/lookups.hpp"
+#include "actors/core/room/members/audience.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
 namespace parley::core {
@@ -9,7 +10,7 @@ namespace parley::core {
 /// a message.
 class list_requests {
 public:
-  list_requests(room_state& room, room_log& log, lookups& reads);
+  list_requests(room_state& room, room_log& log, lookups& reads, const audience& online);
 
   void decide(const waiting_request& x, const wire::get_room& body);
   void decide(const waiting_request& x, const wire::list_members& body);
@@ -24,6 +25,7 @@ private:
   room_state& room_;
   room_log& log_;
   lookups& reads_;
+  const audience& online_;
 };
 
 } // namespace parley::core

@@ -5,6 +5,7 @@
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/refusals.hpp"
+#include "actors/core/room/size_limits.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
 #include "actors/core/room/timeline/stored_content.hpp"
@@ -266,16 +267,16 @@ void send_requests::decide(const waiting_request& x, const wire::typing&) {
   // At once: nobody relies on it.
   room_.out->answer(x.from->session, x.what.number,
                     wire::encode_answer(x.what.number, wire::done{}));
-  if (room_.members.size() > limits::receipt_members || room_.allows_writing(*x.from) != ec::none)
+  if (is_limited::typing(online_) || room_.allows_writing(*x.from) != ec::none)
     return;
-  if (typing_.size() > limits::receipt_members)
+  if (typing_.size() > limits::typing_members)
     typing_.clear();
   auto now = room_.now.steady;
   auto [at, added] = typing_.try_emplace(x.from->user, now);
   if (!added && now < at->second + limits::typing_every)
     return;
   at->second = now;
-  auto news = wire::encode_answer(0, wire::typing{room_.id, x.from->user});
+  auto news = wire::encode_answer(0, wire::typing{room_.id, x.from->user, x.from->name});
   if (room_.members.current(x.from->user)) // Not of a view that is shut.
     online_.tell_some(room_.id, show{std::move(news), true}, room_.out->tells,
                       [this, by = x.from->user](user_id to) {

@@ -1,5 +1,6 @@
 #include "actors/core/room/timeline/push_notes.hpp"
 
+#include "actors/core/room/size_limits.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/identity.hpp"
 
@@ -25,32 +26,38 @@ void push_notes::note_message(const origin& from, const wire::content& x) {
         mentioned.push_back(user_of(*name));
     put({.seq = seq, .due = now + delay(), .users = std::move(mentioned)});
   }
-  if (!is_crowded())
+  if (!is_limited::push(room_) || (x.extra && x.extra->mention_all))
     plan(seq, now);
   else if (!online_.has(from.user)) // Writing counts as reading, and the inbox is not told of it.
     put({.seq = seq, .due = now, .users = {from.user}});
 }
 
 bool push_notes::takes_ring() {
-  if (room_.members.size() > limits::ringing_members || room_.now.steady < next_ring_)
+  if (is_limited::rings(room_) || room_.now.steady < next_ring_)
     return false;
   next_ring_ = room_.now.steady + limits::ring_every;
   return true;
 }
 
+bool push_notes::removal_concerns_all() {
+  return is_wanted() && (std::exchange(lost_mention_all_, false) || !is_limited::push(room_));
+}
+
 void push_notes::on_recall() {
-  if (is_wanted() && !is_crowded())
+  if (removal_concerns_all())
     plan(room_.head + 1, room_.now.trusted());
 }
 
 void push_notes::on_expiries() {
-  if (is_wanted() && !is_crowded())
+  if (removal_concerns_all())
     plan(room_.head, room_.last_time);
 }
 
 void push_notes::on_mentions_gone(std::vector<user_id> users) {
-  if (is_wanted() && is_crowded())
-    put({.due = room_.now.trusted(), .users = std::move(users)});
+  if (!is_wanted() || !is_limited::push(room_))
+    return;
+  lost_mention_all_ |= std::ranges::count(users, user_id{}) != 0;
+  put({.due = room_.now.trusted(), .users = std::move(users)});
 }
 
 void push_notes::on_mentions_edited(std::vector<user_id> users) {
@@ -80,11 +87,15 @@ void push_notes::write_planned() {
   auto seq = std::exchange(room_.conversation->to_note, 0);
   auto now = room_.now.trusted();
   if (is_wanted()) {
-    put({.seq = seq,
-         .due = now,
-         .users = is_crowded() ? std::vector<user_id>{} : members_behind(seq)});
+    if (room_.members.size() <= limits::notified_members)
+      put({.seq = seq, .due = now, .users = members_behind(seq)});
+    else if (room_.rules.format >= record::format_with_large_rooms)
+      put({.seq = seq, .due = now, .fan_out = true});
     constexpr std::chrono::microseconds each = limits::push_note_per_member;
-    next_note_ = now + each.count() * static_cast<time_us>(room_.members.size());
+    next_note_ =
+      now
+      + each.count()
+          * static_cast<time_us>(std::min(room_.members.size(), limits::notified_members));
     if (last_ == 0 && room_.head > seq)
       return plan(room_.head, room_.last_time);
     if (last_ > seq)
@@ -106,9 +117,9 @@ void push_notes::put(record::push_note x) {
   std::ranges::sort(x.users);
   x.users.erase(std::unique(x.users.begin(), x.users.end()), x.users.end());
   std::erase_if(x.users, [this](user_id user) { return room_.members.current(user) == nullptr; });
-  if (x.users.empty())
+  if (x.empty())
     return;
-  x.crowded = is_crowded();
+  x.crowded = is_limited::push(room_);
   outbox_added news{
     {room_.id, log_.next_version(keys::outbox_of_absence), room_.conversation->kind, {}}, {}, 0};
   news.row.note = std::move(x);

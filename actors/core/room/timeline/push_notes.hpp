@@ -14,8 +14,9 @@ namespace parley::core {
 ///   message or recall --> a task, in its append --> after the delay: a note for all members
 ///   mention or ring ----> a note for those users, in its append
 ///
-/// A room with more than limits::notified_members has no such task. Without a push app nothing is
-/// written.
+/// Where only mentions notify, only a mention of all has such a task. Above
+/// limits::notified_members the note names nobody, and the outbox relay fans it out. Without a push
+/// app nothing is written.
 class push_notes {
 public:
   push_notes(room_state& room, room_log& log, const audience& online)
@@ -35,7 +36,7 @@ public:
   /// Some messages have disappeared.
   void on_expiries();
 
-  /// A message with these mentions is gone. Only a crowded room notes them apart.
+  /// A message with these mentions is gone. An empty id stands for all members.
   void on_mentions_gone(std::vector<user_id> users);
 
   /// An edit has added or removed the mentions of these users.
@@ -52,13 +53,10 @@ private:
     return room_.settings && room_.settings->push.is_on();
   }
 
-  bool is_crowded() const noexcept {
-    return room_.members.size() > limits::notified_members;
-  }
-
   time_us delay() const noexcept;
   void note_message(const origin& from, const wire::content& x);
   bool takes_ring();
+  bool removal_concerns_all();
   void plan(seq_t seq, time_us written);
   std::vector<user_id> members_behind(seq_t seq) const;
   void put(record::push_note x);
@@ -70,6 +68,7 @@ private:
   time_us last_time_ = 0;
   time_us next_note_ = 0; ///< Not before then.
   std::chrono::microseconds next_ring_{};
+  bool lost_mention_all_ = false; ///< From on_mentions_gone() until on_recall() or on_expiries().
 };
 
 } // namespace parley::core

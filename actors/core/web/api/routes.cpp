@@ -1029,7 +1029,7 @@ constexpr route table[]{
    .name = "putRoomType",
    .does = "Creates or replaces a room type",
    .member = "put_room_type",
-   .body = "roles? hide_member_events? threads_apart?",
+   .body = "roles? hide_member_events? threads_apart? push_every_message?",
    .handle = ask_request,
    .status = 204,
    .example = R"({"roles": [{"name": "teacher", "can": ["write", "pin"]}]})"},

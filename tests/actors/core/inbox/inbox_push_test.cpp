@@ -340,6 +340,26 @@ BOOST_AUTO_TEST_CASE(in_a_crowded_room_only_mentions_count_and_they_sound_twice_
   }
 }
 
+BOOST_AUTO_TEST_CASE(an_inbox_that_only_a_fan_out_wakes_is_idle_once_it_has_notified) {
+  put(keys::mention(club, {}, 1), record::encode(record::mention{user_of("bob")}));
+  put(
+    keys::message(club, 1),
+    wire::encode_answer(
+      0, wire::message{
+           club, 1, 1, now.wall, user_of("bob"), "bob", {}, 1, wire::content{{}, "closed today"}}));
+  inbox = std::make_unique<core::inbox>(ada, writer_id{99}, 1);
+  inbox->follow(settings);
+  actions loading;
+  inbox->start(now, loading);
+  step(inbox_event{
+    missed_messages{club, 1, {.seq = 1, .due = now.wall, .crowded = true, .fan_out = true}}});
+  carry(std::move(loading));
+  BOOST_TEST(!inbox->idle(now));
+  auto job = answer();
+  BOOST_TEST((job.kind == push_kind::mention && job.badge == 1u));
+  BOOST_TEST(inbox->idle(now));
+}
+
 BOOST_AUTO_TEST_CASE(quiet_hours_take_the_sound_and_postpone_nothing) {
   BOOST_TEST(asks(laptop, wire::quiet_hours{"22:00", "23:00", "UTC"}) == ec::none);
   restart();

@@ -41,7 +41,7 @@ struct fixture : with_clocks<room_on_disk> {
     }
     std::vector<record::push_note> result;
     for (auto& x : std::exchange(outbox, {}))
-      if (!x.note.users.empty())
+      if (!x.note.empty())
         result.push_back(x.note);
     return result;
   }
@@ -116,7 +116,7 @@ BOOST_AUTO_TEST_CASE(a_large_room_waits_for_each_member_between_notes) {
 
 BOOST_AUTO_TEST_CASE(a_crowded_room_notes_only_the_mentioned_and_a_sender_who_is_offline) {
   grow_to(limits::notified_members + 1);
-  say("ada", text("ada", "listen", {.mention_all = true}));
+  write("ada", "words");
   BOOST_TEST(notes_within(1min).empty());
   auto seq = seq_of(ask("ada", text("ada", "you", {.mentions = {"Bob", "bob", "eve"}})));
   auto all = notes_within(0s);
@@ -125,6 +125,31 @@ BOOST_AUTO_TEST_CASE(a_crowded_room_notes_only_the_mentioned_and_a_sender_who_is
   BOOST_TEST((named(notes_within(1min)) == users{bob}));
   write("u3", "words");
   BOOST_TEST((named(notes_within(1min)) == users{user_of("u3")}));
+}
+
+BOOST_AUTO_TEST_CASE(a_mention_of_all_and_its_end_are_fanned_out_once_all_nodes_can) {
+  grow_to(257);
+  auto announce = [this] {
+    return seq_of(ask("ada", text("ada", "listen", {.mention_all = true})));
+  };
+  auto fan_outs = [this](std::chrono::seconds time) {
+    return std::ranges::count_if(notes_within(time), &record::push_note::fan_out);
+  };
+  rules.format = 12;
+  announce();
+  BOOST_TEST(fan_outs(1min) == 0);
+  rules.format = 13;
+  auto seq = announce();
+  BOOST_TEST(fan_outs(2s) == 0);
+  BOOST_TEST(fan_outs(1min) == 1);
+  say("ada", change("ada", {seq, wire::revision_kind::recall}));
+  BOOST_TEST(fan_outs(1min) == 1);
+  say("ada", change("ada", {write("ada", "words"), wire::revision_kind::recall}));
+  BOOST_TEST(fan_outs(1min) == 0);
+  say("ada", wire::set_disappearing{id, {}, 30});
+  announce();
+  BOOST_TEST(fan_outs(20s) == 1);
+  BOOST_TEST(fan_outs(1min) == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_ring_is_noted_at_once_but_not_twice_in_a_row_nor_among_many) {

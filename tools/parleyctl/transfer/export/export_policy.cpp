@@ -15,6 +15,7 @@ export_line line_of(const wire::room_type& x) {
     result["roles"].push_back({{"name", role.name}, {"can", role.can}, {"rank", role.rank}});
   put_flag(result, "hide_member_events", x.hide_member_events);
   put_flag(result, "threads_apart", x.threads_apart);
+  put_flag(result, "push_every_message", x.push_every_message);
   return result;
 }
 

@@ -36,6 +36,7 @@ wire::room_type read_room_type(wire::fields& in) {
   check_limit("a room type", result.roles.size(), limits::roles_per_type, "roles");
   result.hide_member_events = in.get<bool>("hide_member_events");
   result.threads_apart = in.get<bool>("threads_apart");
+  result.push_every_message = in.get<bool>("push_every_message");
   return result;
 }
 
