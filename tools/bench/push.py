@@ -39,7 +39,7 @@ NGINX = """
 load_module /usr/lib/nginx/modules/ngx_http_echo_module.so;
 daemon off; master_process off; pid {place}/pid; events {{ worker_connections 4096; }}
 http {{
-  log_format newline ''; access_log {place}/count newline buffer=64k flush=20ms;
+  log_format path $uri; access_log {place}/paths path buffer=64k flush=20ms;
   keepalive_requests 100000000; http2_max_concurrent_streams 1000;
   server {{
     listen 127.0.0.1:{port} ssl http2;
@@ -73,7 +73,12 @@ class Provider:
                 server.terminate()
 
     def count(self) -> int:
-        return os.path.getsize(f"{self.place}/count")
+        return os.path.getsize(f"{self.place}/paths") // len(f"/3/device/{'0' * 64}\n")
+
+    def tokens(self) -> set[str]:
+        """The devices that were notified."""
+        with open(f"{self.place}/paths", encoding="ascii") as file:
+            return {x.strip().removeprefix("/3/device/") for x in file}
 
     def wait_for_count(self, count: int) -> None:
         until = time.time() + RECOVERY
@@ -100,8 +105,8 @@ def for_each(node: Node, items: Sequence[T], do: Callable[[Ask, T], object]) -> 
         list(pool.map(work, range(CONNECTIONS)))
 
 
-class Chats:
-    """A node whose users have phones and rooms."""
+class Phones:
+    """A node whose users have a phone each."""
 
     def __init__(self, node: Node, provider: Provider, users: int) -> None:
         self.node = node
@@ -112,15 +117,9 @@ class Chats:
         self.ctl("push", "delay", "0")
         self.key: str = self.ctl("key", "add", "shop", "bench", "--scope", "send",
                                  "--scope", "rooms", "--scope", "users", "--scope", "act")["key"]
-        ids = [f"id:{x}" for x in range(users - users % MEMBERS)]
-        for_each(node, ids, self.add_user)
-        seats = [x for _ in range(ROOMS_PER_USER) for x in random.sample(ids, len(ids))]
-        self.notifications = len(seats)  # Of one round.
-        self.rooms = range(0, len(seats), MEMBERS)
-        for_each(node, self.rooms, lambda ask, x: ask(
-            "PUT", f"rooms/key:{x}", {"title": "order", "members": seats[x:x + MEMBERS]}, self.key))
-        node.end()
-        node.start()
+        self.users = [f"id:{x}" for x in range(users)]
+        self.tokens = {x: secrets.token_hex(32) for x in self.users}
+        for_each(node, self.users, self.add_user)
 
     def ctl(self, *words: str) -> Any:
         done = self.node.ctl("--json", *words)
@@ -128,8 +127,23 @@ class Chats:
 
     def add_user(self, ask: Ask, user: str) -> None:
         made = ask("POST", f"users/{user}/sessions", {}, self.key)
-        ask("PUT", "me/push", {"app": "ios", "token": secrets.token_hex(32)},
+        ask("PUT", "me/push", {"app": "ios", "token": self.tokens[user]},
             f"{made['name']}~{made['token']}")
+
+
+class Chats(Phones):
+    """The users are in small rooms."""
+
+    def __init__(self, node: Node, provider: Provider, users: int) -> None:
+        super().__init__(node, provider, users - users % MEMBERS)
+        ids = self.users
+        seats = [x for _ in range(ROOMS_PER_USER) for x in random.sample(ids, len(ids))]
+        self.notifications = len(seats)  # Of one round.
+        self.rooms = range(0, len(seats), MEMBERS)
+        for_each(node, self.rooms, lambda ask, x: ask(
+            "PUT", f"rooms/key:{x}", {"title": "order", "members": seats[x:x + MEMBERS]}, self.key))
+        node.end()
+        node.start()
 
     def write_round(self) -> None:
         for_each(self.node, self.rooms, lambda ask, x: ask(
