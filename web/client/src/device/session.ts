@@ -140,7 +140,7 @@ export class Session {
       throw new ParleyError("login_first", "log in first");
     if (this.#credentials && !hasProof(this.#credentials)) { // Such as the JSON of a backend's 502.
       this.#credentials = undefined;
-      throw new Error("login returned neither a password, nor a jwt, nor a token");
+      throw new Error("login returned no password, jwt or token");
     }
     const url = this.#untried.shift() ?? this.#url;
     if (url === this.#url)
