@@ -867,6 +867,8 @@ struct PushUser {
     hour @3 :UInt32;
     registrations @4 :UInt8;
     # How often it has set a token in that hour since 1970.
+    fcmRefilledAt @5 :Int64;
+    # When it has FCM's whole burst of notification messages again.
   }
 
   struct Token {

@@ -111,7 +111,9 @@ private:
   void carry_out(actions&& out, moment now) {
     for (auto& x : out.appends)
       x.sent_at = now.steady;
-    if (!out.tells.empty()) // A room must not outrun its crowd, whose mailboxes have no limit.
+    if constexpr (requires { core->is_unused(); })
+      self->use_slow_lane(core->is_unused());
+    else if (!out.tells.empty()) // A room must not outrun its crowd, whose mailboxes have no limit.
       self->use_slow_lane(std::ranges::any_of(out.tells, &tell::is_for_crowd));
     self->show(sizeof(*self) + core->footprint(), core->open());
     if (is_traced())

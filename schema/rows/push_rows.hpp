@@ -35,7 +35,8 @@ struct push_device {
   time_us created = 0; ///< As in the account. The entry counts while that has such a device.
   std::vector<push_token> tokens{}; ///< One for messages, and one for VoIP.
   uint32_t hour = 0;
-  uint8_t registrations = 0; ///< How often it has set a token in that hour since 1970.
+  uint8_t registrations = 0;   ///< How often it has set a token in that hour since 1970.
+  time_us fcm_refilled_at = 0; ///< When it has FCM's whole burst of notification messages again.
 };
 
 /// As wire::quiet_hours. Without a zone there are none.

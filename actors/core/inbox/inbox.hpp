@@ -31,6 +31,7 @@
 #include "actors/core/inbox/push/pushes.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/inbox/tenants/user_end.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <memory>
 #include <optional>
@@ -127,6 +128,11 @@ public:
   /// Returns when its notifications go on, or 0. Its shard wakes it then.
   time_us timer() const noexcept {
     return pushes_.timer();
+  }
+
+  /// Returns true if only background work keeps it awake, such as a large room's notification.
+  bool is_unused() const noexcept {
+    return state_.devices.empty() && state_.now.steady >= state_.last_used + limits::inbox_idle;
   }
 
   /// No device, nothing on its way, and that for limits::inbox_idle.

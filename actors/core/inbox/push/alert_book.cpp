@@ -66,7 +66,8 @@ time_us alert_book::due(const record::alerted& x, const record::lack& of) const 
   auto is_new_ring =
     x.kind == record::alert_kind::ring && of.need == record::need::sound && of.failures == 0;
   return std::max<time_us>({known == courses_.end() || is_new_ring ? 0 : known->second.not_before,
-                            of.failures == waits_alone ? of.not_before : 0, 1});
+                            of.failures == waits_alone ? of.not_before : 0, allowed_from_(x, of),
+                            1});
 }
 
 // -- writing ----------------------------------------------------------------------------------

@@ -27,7 +27,11 @@ public:
     std::optional<record::need> again{}; ///< ... and its state has changed since.
   };
 
-  alert_book(inbox_state& state, inbox_io& io) : state_(state), io_(io) {
+  /// Returns from when on a provider's rate limit allows a notification.
+  using provider_limit = std::function<time_us(const record::alerted&, const record::lack&)>;
+
+  alert_book(inbox_state& state, inbox_io& io, provider_limit allowed_from)
+      : state_(state), io_(io), allowed_from_(std::move(allowed_from)) {
     // nop
   }
 
@@ -88,6 +92,7 @@ private:
 
   inbox_state& state_;
   inbox_io& io_;
+  provider_limit allowed_from_;
   std::map<conversation_id, record::alerted> all_;
   std::set<conversation_id> pending_;
   std::map<device_id, course> courses_;

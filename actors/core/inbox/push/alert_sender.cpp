@@ -12,7 +12,6 @@
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/push.hpp"
-#include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
 #include <array>
@@ -25,7 +24,6 @@ namespace {
 constexpr std::chrono::microseconds pushes_window = std::chrono::minutes{1};
 constexpr rate push_rate{pushes_window / static_cast<int64_t>(limits::pushes_per_minute),
                          limits::pushes_per_minute};
-constexpr rate fcm_rate{limits::fcm_collapsible_every, limits::fcm_collapsible_burst};
 constexpr std::array<std::string_view, 3> provider_names{"apns", "fcm", "web"};
 constexpr std::array<std::string_view, 4> outcome_names{"sent", "gone", "refused", "later"};
 
@@ -48,53 +46,23 @@ time_us expiry_of(push_kind kind, time_us since) {
 
 alert_sender::alert_sender(inbox_state& state, inbox_io& io, alert_book& book, push_tokens& tokens)
     : state_(state), io_(io), book_(book), tokens_(tokens), jobs_(random_number()),
-      pace_(push_rate), fcm_pace_(fcm_rate) {
+      pace_(push_rate) {
   // nop
 }
 
 // -- who is next ------------------------------------------------------------------------------
 
-/// These leave as notification messages (actors/core/push/fcm.cpp). FCM holds back those over its
-/// rate and keeps only the last, so they wait here, where each conversation keeps its own.
-bool alert_sender::is_collapsible(const record::push_token* to, push_kind kind) const {
-  auto app = to != nullptr ? tokens_.app_named(to->app) : nullptr;
-  return app != nullptr && app->provider == wire::push_provider::fcm && !to->data_only
-         && kind != push_kind::ring && kind != push_kind::withdrawal && kind != push_kind::badge;
-}
-
-bool alert_sender::has_place(device_id device, push_kind kind) const {
-  return pace_.allows(device, state_.now.steady)
-         && (fcm_pace_.allows(device, state_.now.steady)
-             || !is_collapsible(tokens_.token_for(device, kind), kind));
-}
-
-/// Each notification that a device has counts once, at the time of its last change.
-void alert_sender::recount() {
-  std::multimap<time_us, device_id> sent;
-  for (auto id : book_.ids())
-    for (auto& x = *book_.find(id); auto& device : tokens_.all().devices)
-      if (auto kind = kind_of_push(x, record::need::silent);
-          is_collapsible(tokens_.token_for(device.id, kind), kind)
-          && std::ranges::count(x.lacking, device.id, &record::lack::device) == 0)
-        sent.emplace(std::min(x.changed, state_.now.trusted()), device.id);
-  for (auto [at, device] : sent)
-    fcm_pace_.count(device,
-                    state_.now.steady - std::chrono::microseconds{state_.now.trusted() - at});
-}
-
 std::chrono::microseconds alert_sender::deadline() const {
-  return std::min(pace_.deadline(state_.now.steady), fcm_pace_.deadline(state_.now.steady));
+  return pace_.deadline(state_.now.steady);
 }
 
 void alert_sender::forget_rates() {
   pace_ = device_pace{push_rate};
-  fcm_pace_ = device_pace{fcm_rate};
 }
 
 /// Each device gets a ring first, then what needs a sound, and of equals the oldest.
 void alert_sender::go_on() {
   pace_.forget_rested(state_.now.steady);
-  fcm_pace_.forget_rested(state_.now.steady);
   using rank = std::tuple<bool, record::need, time_us>;
   std::map<device_id, std::tuple<rank, conversation_id, record::lack>> next;
   for (auto id : book_.pending()) {
@@ -103,7 +71,7 @@ void alert_sender::go_on() {
       return; // The review may change the badge, which lists already show without the old share.
     for (auto& lack : x.lacking) {
       if (book_.course_of(lack.device).sending || book_.due(x, lack) > state_.now.trusted()
-          || !has_place(lack.device, kind_of_push(x, lack.need)))
+          || !pace_.allows(lack.device, state_.now.steady))
         continue;
       rank own{kind_of_push(x, lack.need) == push_kind::ring, lack.need, -x.changed};
       if (auto [at, fresh] = next.try_emplace(lack.device, own, id, lack);
@@ -243,10 +211,10 @@ void alert_sender::send(device_id device, push_job job,
   job.badge = book_.badge();
   under_way_[job.number] =
     [this, token = record::token_claim{id_of(job.to), state_.id, device, job.to.since},
-     collapsible = is_collapsible(&job.to, job.kind),
+     collapsible = tokens_.is_collapsible(&job.to, job.kind),
      then = std::move(then)](const push_result& result) {
       if (result.outcome == push_outcome::sent && collapsible)
-        fcm_pace_.count(token.device, state_.now.steady);
+        tokens_.count_collapsible(token.device);
       if (result.outcome == push_outcome::gone)
         tokens_.remove(token);
       then(result);

@@ -16,9 +16,6 @@ class alert_sender {
 public:
   alert_sender(inbox_state& state, inbox_io& io, alert_book& book, push_tokens& tokens);
 
-  /// Estimates from the loaded book what FCM has counted in an earlier life of the inbox.
-  void recount();
-
   /// Starts an attempt for each device that is due.
   void go_on();
 
@@ -29,7 +26,7 @@ public:
 
   /// Returns true if nothing is under way, and no device's rate would be forgotten with the inbox.
   bool idle() const noexcept {
-    return under_way_.empty() && pace_.empty() && fcm_pace_.empty();
+    return under_way_.empty() && pace_.empty();
   }
 
   /// Returns when the rate of a device allows more.
@@ -46,8 +43,6 @@ private:
     bool to_apns = false;
   };
 
-  bool is_collapsible(const record::push_token* to, push_kind kind) const;
-  bool has_place(device_id device, push_kind kind) const;
   void begin(conversation_id id, const record::lack& of);
   void read_message(attempt x, const rows& found);
   void read_sender(attempt x, const frame& message, const rows& found);
@@ -63,7 +58,6 @@ private:
   uint64_t jobs_; ///< Begins at random: the result for an earlier life is none for this one.
   std::map<uint64_t, std::function<void(const push_result&)>> under_way_;
   device_pace pace_;
-  device_pace fcm_pace_; ///< Paces the messages that FCM collapses.
 };
 
 } // namespace parley::core

@@ -48,6 +48,17 @@ public:
   /// Returns null if the operator has removed it.
   const push_app* app_named(std::string_view name) const;
 
+  // -- FCM's rate limit (push_tokens_fcm.cpp) --
+
+  /// Returns true if the notification counts against it.
+  bool is_collapsible(const record::push_token* to, push_kind kind) const;
+
+  /// Stores that FCM has accepted such a notification.
+  void count_collapsible(device_id device);
+
+  /// Returns from when on the limit allows the notification.
+  time_us allowed_from(device_id device, push_kind kind) const;
+
 private:
   bool is_valid(const record::push_device& x) const;
   record::push_device& entry_of(const record::device& known);

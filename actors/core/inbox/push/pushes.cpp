@@ -3,6 +3,7 @@
 #include "actors/core/inbox/list/list_needs.hpp"
 #include "actors/core/inbox/push/alert_reviews.hpp"
 #include "actors/core/inbox/push/alert_sender.hpp"
+#include "actors/core/inbox/push/push_content.hpp"
 #include "actors/core/inbox/push/push_step.hpp"
 #include "schema/limits/push.hpp"
 
@@ -12,7 +13,11 @@ namespace parley::core {
 
 struct pushes::parts {
   explicit parts(pushes& of)
-      : book(of.state_, of.io_), tokens(of.state_, of.io_, of.devices_, book),
+      : book(of.state_, of.io_,
+             [this](const record::alerted& x, const record::lack& lack) {
+               return tokens.allowed_from(lack.device, kind_of_push(x, lack.need));
+             }),
+        tokens(of.state_, of.io_, of.devices_, book),
         reviews(of.state_, of.io_, of.people_, of.cursors_, book, tokens),
         sender(of.state_, of.io_, book, tokens) {
     // nop
@@ -44,10 +49,7 @@ void pushes::load(std::function<void()> then) {
   io_.load({query::of_row(keys::push_user(state_.id)), {keys::tasks(state_.id, 0, INT64_MAX)}},
            [this, then = std::move(then)](const rows& found) {
              made().tokens.load(found.results[0]);
-             made().book.load(found.results[1], [this, then] {
-               made().sender.recount();
-               then();
-             });
+             made().book.load(found.results[1], then);
            });
 }
 

@@ -241,13 +241,7 @@ BOOST_AUTO_TEST_CASE(fcm_gets_twenty_notifications_and_then_each_other_one_after
   }
   BOOST_TEST(notified.size() == limits::fcm_collapsible_burst);
   while (notified.size() < rooms) {
-    if (notified.size() == limits::fcm_collapsible_burst + 1) {
-      restart();
-      step(inbox_event{tick{}});
-      BOOST_TEST((wait_for_job() <= limits::fcm_collapsible_every));
-    } else {
-      BOOST_TEST((wait_for_job() == limits::fcm_collapsible_every));
-    }
+    BOOST_TEST((wait_for_job() == limits::fcm_collapsible_every));
     auto job = answer();
     BOOST_REQUIRE((job.sounds && notified.insert(job.conversation).second));
   }
@@ -260,7 +254,8 @@ BOOST_AUTO_TEST_CASE(the_pace_of_fcm_holds_back_no_data_message_and_outlasts_pau
     answer();
     pass(30s);
     step(inbox_event{tick{}});
-    BOOST_TEST(!inbox->idle(now));
+    BOOST_TEST(inbox->idle(now));
+    restart();
   }
   BOOST_TEST(head == 24u); // Three places have come back meanwhile.
   asks(laptop, wire::read{{club, head}});
@@ -340,7 +335,7 @@ BOOST_AUTO_TEST_CASE(in_a_crowded_room_only_mentions_count_and_they_sound_twice_
   }
 }
 
-BOOST_AUTO_TEST_CASE(an_inbox_that_only_a_fan_out_wakes_is_idle_once_it_has_notified) {
+BOOST_AUTO_TEST_CASE(an_inbox_that_only_a_fan_out_wakes_does_not_wait_for_further_events) {
   put(keys::mention(club, {}, 1), record::encode(record::mention{user_of("bob")}));
   put(
     keys::message(club, 1),
@@ -356,7 +351,9 @@ BOOST_AUTO_TEST_CASE(an_inbox_that_only_a_fan_out_wakes_is_idle_once_it_has_noti
   carry(std::move(loading));
   BOOST_TEST(!inbox->idle(now));
   auto job = answer();
-  BOOST_TEST((job.kind == push_kind::mention && job.badge == 1u));
+  BOOST_TEST((job.kind == push_kind::mention && job.badge == 1u && inbox->is_unused()));
+  pass(3s); // The device's own rate is in memory.
+  step(inbox_event{tick{}});
   BOOST_TEST(inbox->idle(now));
 }
 
