@@ -32,6 +32,7 @@ using decoder = bool (*)(std::string_view);
 
 /// Of all rows of shards but those of messages.
 constexpr std::pair<char, decoder> decoders[] = {
+  {'0', is_a<record::erasure>},
   {'1', is_a<record::picture>},
   {'2', is_a<record::counter>},
   {'3', is_a<record::scheduled>},

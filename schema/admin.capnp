@@ -279,6 +279,8 @@ struct Command {
     # To a user, and only from nodes.
     showUsage @46 :Text $as("show_usage") $member("month");
     # To the owner of a tenant's rows. The month is YYYY-MM, or empty for the current one.
+    suspendTenant @47 :Void $as("suspend_tenant");
+    # To the owner of a tenant's rows, and only from nodes.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
@@ -309,6 +311,8 @@ struct Command {
     revivedPassword @1 :Data $sparse;
     laterPassword @2 :Data $sparse;
     restored @3 :Int64;
+    narrowedKey @4 :Data $sparse;
+    lostScopes @5 :UInt16;
   }
 
   struct EraseUnlisted {

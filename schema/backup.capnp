@@ -117,6 +117,8 @@ struct AccessReview {
     hash @3 :Data $sparse;
     laterHash @4 :Data $sparse;
     until @5 :Int64;
+    lostScopes @6 :UInt16;
+    shownUser @7 :Text $sparse;
   }
 }
 

@@ -571,8 +571,8 @@ enum ErrorCode {
   notContact @45;
   # The request is allowed only between contacts.
   noRequest @46;
-  # The contact request does not exist, or is no longer open. For an operator, the case, key or
-  # webhook does not exist.
+  # The contact request does not exist, or is no longer open. For an operator or a backend, the
+  # case, key, webhook or tenant does not exist.
   tooManyContacts @47;
   # One of the two users has a full list of contacts, or the user's list of blocked users is full
   # (`contacts_per_user`).
@@ -611,6 +611,8 @@ enum ErrorCode {
   # The conversation is sealed, so it accepts no plain content and shares no history.
   noKeys @62;
   # The other user has not set up keys for sealed conversations.
+  notFound @63;
+  # The erasure does not exist, or the tenant of a request for usage or quotas.
 }
 
 struct Profile $json("ShownAs") {
@@ -1161,6 +1163,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     name @0 :Text $required $form("name");
     page @1 :Data $sparse $optional;
     # The `next` of the previous answer. Leave it out to get the first page.
+    file @2 :Data $sparse $json("");
+    # The SHA-256 of a file that the user has uploaded. With it, the answer is a `filePiece`.
+    offset @3 :UInt64 $json("");
+    # The number of bytes of that file that come before the wanted piece.
   }
 
   struct ErasureRequest {
@@ -2611,12 +2617,17 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     state @0 :State;
     requested @1 :Int64;
     finished @2 :Int64 $optional;
-    # The time since which no node's disk has the data.
+    # The time at which the last node had purged its disk.
+    retainedBy @3 :List(Text) $sparse $optional;
+    # What still had data of the user then: `evidence` of a case, or `events` that wait for a
+    # webhook or a feed.
 
     enum State $json("ErasureState") {
       # An erasure is pending until every node has purged its disk.
       pending @0;
       erased @1;
+      retained @2;
+      # All is erased except what `retained_by` names. Repeat the erasure once that is gone.
     }
   }
 
@@ -3014,7 +3025,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The app's id of the user.
     profile @2 :Profile $member("shown") $flat;
     locked @3 :Bool;
-    # A backend has locked the account, so the user cannot log in.
+    # A backend, an operator or a moderator has locked the account, so the user cannot log in.
     repeated @4 :Bool $optional;
     # The account existed before this request.
     confined @5 :Bool $optional;
@@ -3024,6 +3035,12 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The tenant to which the user belongs, if any.
     rights @9 :Text $sparse $optional;
     # The name of the user's profile of rights, if a backend has given one.
+    lockedUntil @10 :Int64 $optional $form("end_of_mute");
+    # The time at which an operator's or a moderator's lock ends. A backend cannot lift that lock.
+    lockedByApp @11 :Bool $optional;
+    # A backend has locked the account.
+    maxUsers @12 :UInt64 $optional;
+    # The tenant's quota of users, if it has one. Concurrent requests can exceed it.
   }
 
   struct Piece {

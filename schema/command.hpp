@@ -271,7 +271,13 @@ struct revoke_access {
   std::string revived_password{};          ///< If the password still has this hash ...
   std::string later_password{};            ///< ... it gets this one, ...
   time_us restored = 0;                    ///< ... and devices that were added since then end.
+  std::string narrowed_key{};              ///< The API key with this token hash ...
+  scopes lost_scopes = scope::none;        ///< ... loses these scopes.
 };
+
+/// To the inbox that owns a tenant's rows, and only from nodes: repeats a suspension that a restore
+/// has undone.
+struct suspend_tenant {};
 
 /// To the inbox that owns a tenant's rows: the answer to a wire::get_usage.
 struct show_usage {
@@ -284,7 +290,7 @@ using command_body = one_of<std::variant<
   count_erasures, list_cases, show_case, decide_case, keep_case, suspend_account, read_case_file,
   change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
   erase_unlisted, change_push, show_push, test_push, change_operations, resolve_name, show_setup,
-  explain_delivery, change_service_token, revoke_access, show_usage>>;
+  explain_delivery, change_service_token, revoke_access, show_usage, suspend_tenant>>;
 extern template struct one_of<command_body::variant>;
 
 struct command {

@@ -79,6 +79,7 @@ constexpr words table[] = {
   {"sealed_only", never,
    "this conversation is encrypted end to end, and does not accept unencrypted content"},
   {"no_keys", never, "this user has not set up encryption"},
+  {"not_found", never, "the resource does not exist"},
 };
 
 static_assert(std::size(table) == static_cast<size_t>(ec::ec_count),

@@ -73,6 +73,7 @@ enum class ec : uint8_t {
   stale_keys,             ///< Follow the key log, and repeat with the same id.
   sealed_only,            ///< The conversation takes no plain content.
   no_keys,                ///< The other user has not set up keys.
+  not_found,              ///< No such tenant or erasure.
   ec_count,               ///< No error; number of codes.
 };
 

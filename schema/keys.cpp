@@ -261,6 +261,10 @@ key reports_made(user_id user) {
   return start(user, 'X');
 }
 
+key erasure_receipt(user_id user) {
+  return start(user, '0');
+}
+
 key user_keys(user_id user) {
   return start(user, 'K');
 }
@@ -778,6 +782,10 @@ key_range cases(conversation_id conversation) {
 
 key_range cases(shard_id shard) {
   return with_prefix(shard_key(shard, 'x'));
+}
+
+key_range evidence(shard_id shard) {
+  return with_prefix(shard_key(shard, 'E'));
 }
 
 key_range key_log(conversation_id conversation, uint64_t after, uint64_t last) {

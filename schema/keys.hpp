@@ -51,6 +51,7 @@
 //                | 'x' conversation seq                  Case (seq 0: of a room or a user)
 //                | 'E' conversation seq                  Evidence
 //                | 'X' user                              ReportsMade
+//                | '0' user                              Erasure (a receipt: the account was deleted with its tenant)
 //                | 'K' user                              UserKeys
 //                | 'A' user slot                         Vault
 //                | 'Q' user                              PushUser
@@ -230,6 +231,7 @@ key links(conversation_id room);
 key report_case(conversation_id conversation, seq_t seq);
 key evidence(conversation_id conversation, seq_t seq);
 key reports_made(user_id user);
+key erasure_receipt(user_id user);
 key user_keys(user_id user);
 key vault(user_id user, uint8_t slot);
 key push_user(user_id user);
@@ -439,6 +441,7 @@ key_range unlisted(user_id user);
 key_range namings(user_id user);
 key_range cases(conversation_id conversation);
 key_range cases(shard_id shard);
+key_range evidence(shard_id shard);
 
 /// The entries with an epoch above `after`, up to `last`.
 key_range key_log(conversation_id conversation, uint64_t after, uint64_t last);

@@ -1010,6 +1010,10 @@ struct Erasure {
   # Rises with each purge that it needs.
   files @3 :List(Data) $sparse;
   # The hashes of the files that the next purge deletes.
+  retained @4 :UInt8;
+  # Where the last purge has left data of the user: 1 in evidence, 2 in events.
+  tenant @5 :UInt64;
+  # In a receipt, which outlives the account: the tag of its tenant.
 }
 
 struct Usage {
@@ -1135,6 +1139,7 @@ struct TenantOrder {
   what @0 :Verb;
   tenant @1 :Text;
   number @2 :UInt64;
+  retained @3 :UInt8;
 
   enum Verb {
     announce @0;

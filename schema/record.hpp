@@ -213,10 +213,15 @@ struct list_totals {
 
 /// A backend's request to erase an account (core/inbox/erasing/account_erasure.hpp).
 struct erasure {
+  // The bits of `retained`. DO NOT CHANGE: they are on disk.
+  static constexpr uint8_t in_evidence = 1, in_events = 2;
+
   time_us requested = 0;
   time_us finished = 0;
   uint64_t step = 0;                ///< Rises with each purge that it needs.
   std::vector<std::string> files{}; ///< The hashes of the files that the next purge deletes.
+  uint8_t retained = 0;             ///< Where the last purge has left data of the user.
+  uint64_t tenant = 0;              ///< In a receipt: the tenant_tag() of the deleted account.
 };
 
 struct account {
@@ -1015,6 +1020,7 @@ struct tenant_order {
   verb what = verb::announce;
   std::string tenant{};
   uint64_t number = 0;
+  uint8_t retained = 0; ///< Of `account_purged`: as in `erasure`.
 };
 
 /// A word list, with an entry in each line.
@@ -1108,6 +1114,7 @@ frame encode(const online_session& x);
 frame encode(const kept_file& x);
 frame encode(const naming& x);
 frame encode(const file_usage& x);
+frame encode(const erasure& x);
 frame encode(const usage& x);
 frame encode(const id_secret& x);
 frame encode(const tenant& x);

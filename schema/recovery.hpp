@@ -66,6 +66,8 @@ struct review_finding {
   std::string hash{};       ///< Of the secret that works again.
   std::string later_hash{}; ///< Of the password that replaced it.
   time_us until = 0;        ///< The end of a lock.
+  uint16_t lost_scopes = 0; ///< Of a narrowed key.
+  std::string shown_user{}; ///< If `user` is a derived name: the id, as operators write it.
 
   friend auto operator<=>(const review_finding&, const review_finding&) = default; // NOLINT
 };

@@ -1541,6 +1541,8 @@ struct delete_conversation {
 struct export_user {
   std::string_view name;
   std::string_view page{};
+  std::string_view file{}; ///< A SHA-256: asks for a piece of that file, and not for a page.
+  uint64_t offset = 0;
 };
 
 struct erase_account {
@@ -1733,13 +1735,16 @@ struct app_user {
   std::string_view name;
   std::string_view id{}; ///< The app's.
   profile shown{};
-  bool locked = false;   ///< By a backend.
+  bool locked = false;   ///< By anybody.
   bool repeated = false; ///< The account existed before.
   bool confined = false;
   std::string_view directory{};
   std::string_view data{};
   std::string_view tenant{};
   std::string_view rights{};
+  time_us locked_until = 0; ///< By an operator or a moderator.
+  bool locked_by_app = false;
+  uint64_t max_users = 0; ///< The quota of the tenant.
 };
 
 /// One of the two is set.
@@ -2373,12 +2378,13 @@ struct user_export {
   std::string_view next{};
 };
 
-enum class erasure_state : uint16_t { pending, erased };
+enum class erasure_state : uint16_t { pending, erased, retained };
 
 struct erasure {
   erasure_state state = erasure_state::pending;
   time_us requested = 0;
   time_us finished = 0;
+  std::vector<std::string_view> retained_by{};
 };
 
 struct usage_figures {

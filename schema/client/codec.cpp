@@ -37,7 +37,7 @@ bool drop_quiet_resume(quiet_login& x) {
 
 namespace schema {
 
-static_assert(static_cast<int>(ec::ec_count) == static_cast<int>(ErrorCode::NO_KEYS) + 1,
+static_assert(static_cast<int>(ec::ec_count) == static_cast<int>(ErrorCode::NOT_FOUND) + 1,
               "error.hpp and client.capnp name the same errors");
 
 // -- closing ----------------------------------------------------------------------------------

@@ -27,9 +27,14 @@ inline constexpr size_t file_piece_bytes = 64 << 10;
 inline constexpr uint64_t file_bytes = 1ull << 30;
 inline constexpr uint64_t user_file_bytes = 10ull << 30;
 
-/// Files of one user, each a row; and what no option can raise a file's size
-/// beyond: its checksums are in memory while it is checked.
+/// Files of one person, each a row. A service's files are limited only by their bytes.
 inline constexpr uint64_t files_per_user = 100'000;
+
+/// An HTTP upload of up to this size is read to its end although a quota is full, because the user
+/// may have that file already.
+inline constexpr uint64_t upload_hashed_over_quota_bytes = 16 << 20;
+
+/// No option raises a file's size beyond this: its checksums are in memory while it is checked.
 inline constexpr uint64_t file_bytes_max = 1ull << 36;
 
 /// Uploads of one user that are not complete: one more takes the place of the one

@@ -35,6 +35,7 @@ unsigned http_status_of(ec code) noexcept {
     case ec::unknown_message:
     case ec::unknown_file:
     case ec::no_request:
+    case ec::not_found:
       return 404;
     case ec::name_taken:
     case ec::quota_exceeded:

@@ -74,6 +74,7 @@ OF_SHARDS = {
     "x conversation seq": Kind(LEFT, GONE),
     "E conversation seq": Kind(LEFT, GONE),
     "X user": Kind(LEFT, GONE),
+    "0 user": Kind(OWN, BLANK, untried="privacy_requests_test.py deletes an erasure's tenant"),
     "K user": Kind(LEFT, GONE),
     "A user slot": Kind(LEFT, GONE),
     "Q user": Kind(LEFT, GONE),
