@@ -2,6 +2,9 @@
 
 #include "actors/log.hpp"
 
+#include <functional>
+#include <future>
+
 namespace parley {
 
 /// The name of the log that audit() writes to; the program's own where there is none.
@@ -15,5 +18,9 @@ void audit(log::line<std::type_identity_t<Values>...> what, const Values&... val
   (log ? log.get() : spdlog::default_logger_raw())
     ->info(fmt::format(what.words, log::shown(values)...));
 }
+
+/// Returns a future that is ready once the operating system has all earlier audit lines. A node
+/// sets it before it starts its actors. Without it, audit() itself writes.
+inline std::function<std::future<void>()> flush_audit_log;
 
 } // namespace parley

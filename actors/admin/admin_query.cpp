@@ -1,6 +1,7 @@
 #include "actors/admin/admin_query.hpp"
 
 #include "actors/actor_info.hpp"
+#include "actors/after_audit.hpp"
 #include "actors/audit.hpp"
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
@@ -359,7 +360,7 @@ void admin_query_state::show_outcomes() {
     return refuse(refusal_, "all keys of a service must have the tenant of its first key, or "
                             "none; give the same --tenant, or name another service for this key");
   if (given != nullptr && is_any<show_usage>(given->what) && refusal_ != ec::none)
-    return refuse(refusal_, refusal_ == ec::no_request  ? "there is no such tenant"
+    return refuse(refusal_, refusal_ == ec::not_found   ? "there is no such tenant"
                             : refusal_ == ec::malformed ? month_form
                                                         : "");
   auto is_of_token = given != nullptr && is_any<change_service_token>(given->what);
@@ -541,10 +542,14 @@ void admin_query_state::answer(admin::reply_body body) {
   audit_order(error == nullptr ? "done" : error->text);
   for (auto ticket : tickets_)
     (void)dir_->queries.take(ticket);
-  if (ticket_ != 0)
-    answer_node(std::move(body));
+  auto reply = admin::encode(admin::reply{ticket_ != 0 ? ticket_ : number_, std::move(body)});
+  auto send = [dir = dir_, ticket = ticket_, to = from_, reply] {
+    ticket != 0 ? answer_node(*dir, ticket, reply) : caf::anon_send(to, reply);
+  };
+  if (!audited_.empty() && std::holds_alternative<admin::give_command>(question_))
+    after_audit(self->system(), send);
   else
-    self->send(from_, admin::encode(admin::reply{number_, std::move(body)}));
+    send();
   self->quit();
 }
 

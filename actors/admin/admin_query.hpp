@@ -101,7 +101,7 @@ private:
   void show_answers();
   void ask_for_steps(conversation_id conversation, seq_t seq);
   void show_way();
-  void answer_node(admin::reply_body body);
+  static void answer_node(directory& dir, uint64_t ticket, const frame& bytes);
 
   // Operators' keys, and cluster backups (admin_query_backups.cpp).
   bool has_operations();

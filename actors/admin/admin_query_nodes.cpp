@@ -198,12 +198,11 @@ void take_answer_of_node(directory& dir, peer_message x) {
       caf::anon_send(query, std::move(x));
 }
 
-void admin_query_state::answer_node(admin::reply_body body) {
-  node_message reply{map_group, admin::encode(admin::reply{ticket_, std::move(body)}),
-                     node_message_kind::answer};
-  if (auto node = node_of_ticket(ticket_); node == dir_->self)
-    take_answer_of_node(*dir_, {node, std::move(reply)});
-  else if (auto peer = dir_->peers.find(node))
+void admin_query_state::answer_node(directory& dir, uint64_t ticket, const frame& bytes) {
+  node_message reply{map_group, bytes, node_message_kind::answer};
+  if (auto node = node_of_ticket(ticket); node == dir.self)
+    take_answer_of_node(dir, {node, std::move(reply)});
+  else if (auto peer = dir.peers.find(node))
     caf::anon_send(peer, std::move(reply));
 }
 

@@ -1,6 +1,7 @@
 #include "actors/io/session.hpp"
 
 #include "actors/actor_info.hpp"
+#include "actors/after_audit.hpp"
 #include "actors/audit.hpp"
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
@@ -332,6 +333,15 @@ void session_state::audit(const core::login_attempts::line& x) {
                          from(), id_.value, outcome);
   parley::audit("event={} user={} by={} from={} session={} outcome={} tenant={}", x.what, x.user,
                 by, from(), id_.value, outcome, x.tenant);
+}
+
+bool session_state::holds_for_audit(const outgoing& answer) {
+  if (!flush_audit_log)
+    return false;
+  after_audit(self->system(), [dir = dir_, to = id_, answer] {
+    hand_to_routers(*dir, {parcel{to, {answer}, {}}});
+  });
+  return true;
 }
 
 bool session_state::traces() const {

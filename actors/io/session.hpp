@@ -66,6 +66,7 @@ struct session_state : parcel_sink, core::session_host {
   std::vector<std::string> other_client_addresses(user_id user) const override;
   std::string home_of(user_id user) const override;
   void audit(const core::login_attempts::line& x) override;
+  bool holds_for_audit(const outgoing& answer) override;
   bool traces() const override;
   void trace_request(const request& x) override;
   void trace_answer(uint64_t request, ec outcome) override;

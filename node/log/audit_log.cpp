@@ -57,6 +57,7 @@ status open_audit_logs(const std::filesystem::path& dir) {
       std::at_quick_exit(finish_audit_logs);
     audit_lines.open(audit_log, dir);
     read_lines.open("reads", dir);
+    flush_audit_log = [] { return audit_lines.queue->flush(); };
     return {};
   } catch (const spdlog::spdlog_ex& failed) {
     return {ec::storage_failed, failed.what()};

@@ -1,5 +1,6 @@
 #include "node/log/log.hpp"
 
+#include "actors/audit.hpp"
 #include "actors/log.hpp"
 #include "node/log/last_lines.hpp"
 #include "node/log/log_file.hpp"
@@ -80,6 +81,7 @@ status open_log(const node_options& how) {
     lines->logger()->set_error_handler([](const std::string&) { ++not_written; });
     lines->logger()->flush_on(spdlog::level::err);
     spdlog::set_default_logger(lines->logger());
+    flush_audit_log = [] { return lines->flush(); }; // Until audit.log is opened.
     log::set_level(how.log_level);
     [[maybe_unused]] static auto clock =
       new spdlog::details::periodic_worker{begin_second, std::chrono::seconds{1}};

@@ -23,8 +23,8 @@ public:
   void set_pattern(const std::string&) override {}
   void set_formatter(std::unique_ptr<spdlog::formatter>) override {}
 
-  void wait() {
-    rung_.get_future().wait_for(patience);
+  std::future<void> rung() {
+    return rung_.get_future();
   }
 
 private:
@@ -55,11 +55,16 @@ size_t log_queue::let_go() {
   return all - std::exchange(told_, all);
 }
 
-void log_queue::finish() {
+std::future<void> log_queue::flush() {
   logger_->flush();
   auto last = std::make_shared<bell>();
+  auto result = last->rung();
   make_logger("bell", std::vector<spdlog::sink_ptr>{last}, thread_)->info("");
-  last->wait();
+  return result;
+}
+
+void log_queue::finish() {
+  flush().wait_for(patience);
 }
 
 } // namespace parley

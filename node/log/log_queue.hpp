@@ -3,6 +3,7 @@
 #include <spdlog/async_logger.h>
 
 #include <cstddef>
+#include <future>
 #include <memory>
 #include <string>
 #include <vector>
@@ -25,6 +26,9 @@ public:
 
   /// Lines that were let go since this was asked last. One thread asks.
   size_t let_go();
+
+  /// Returns a future that is ready once all earlier lines are written, or dropped.
+  std::future<void> flush();
 
   /// Waits until what was said so far is written, but not for ever. Before the process
   /// ends.

@@ -20,7 +20,10 @@ std::string_view audit_name(const wire::client_body& x) {
   else if (login != nullptr && !login->jwt.empty())
     return "login-by-jwt";
   auto exported = std::get_if<wire::export_user>(&x);
-  return exported != nullptr && !exported->page.empty() ? "" : row_of(x).audited;
+  return exported != nullptr
+             && (exported->file.empty() ? !exported->page.empty() : exported->offset != 0)
+           ? ""
+           : row_of(x).audited;
 }
 
 std::string_view audited_tenant(const origin& who, const wire::client_body& x) {
@@ -76,6 +79,11 @@ void login_attempts::watch(const origin& who, const request& x) {
   watched_.push_back({x.number, what, std::move(user), tries_password(x.body),
                       std::string{audited_tenant(who, x.body)},
                       deletion != nullptr ? deletion->conversation : conversation_id{}});
+}
+
+bool login_attempts::is_data_request(uint64_t number) const {
+  auto at = std::ranges::find(watched_, number, &watched::number);
+  return at != watched_.end() && std::ranges::count(always_audited, at->what) != 0;
 }
 
 std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number, ec outcome,

@@ -48,6 +48,9 @@ public:
     rate_.reset();
   }
 
+  /// Returns true if the request deletes or exports data, and its outcome is not taken yet.
+  bool is_data_request(uint64_t number) const;
+
   /// Nothing if it is not worth a line.
   std::optional<line> take_outcome(uint64_t number, ec outcome, time now);
 

@@ -411,6 +411,8 @@ void session::write(parcel& x) {
     auto is_answer = item.request != 0;
     if (is_answer && (!pages_.empty() || wide_.size() != 0) && holds_back(item))
       continue;
+    if (is_answer && !attempts_.empty() && waits_for_audit(item))
+      continue;
     auto asked_at = is_answer ? credit_.give_back(item.request) : std::nullopt;
     auto wanted = is_answer ? asked_at.has_value() : phase_ == phase::logged_in;
     if (!wanted || (x.live && is_dropped(item.bytes)))
@@ -436,6 +438,15 @@ void session::write(parcel& x) {
   if (x.login && !x.login->quiet
       && phase_ == phase::greeted) // It had been given up; the next login must come behind.
     detach(x.login->user);
+}
+
+/// The answer to a user who closes their own account cannot wait, because the connection ends.
+bool session::waits_for_audit(const outgoing& answer) {
+  if (!who_->is_service() || !attempts_.is_data_request(answer.request)
+      || outcome_of(answer.bytes) != ec::none)
+    return false;
+  note(answer.request, ec::none);
+  return host_.holds_for_audit(answer);
 }
 
 bool session::holds_back(outgoing& answer) {

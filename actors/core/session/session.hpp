@@ -122,6 +122,7 @@ private:
 
   // Output.
   void write(parcel& x);
+  bool waits_for_audit(const outgoing& answer);
   bool holds_back(outgoing& answer);
   void answer(uint64_t number, wire::server_body body);
   void refuse(uint64_t number, ec code, std::string_view text = {});

@@ -54,6 +54,11 @@ public:
   virtual void trace_request(const request& x) = 0;
   virtual void trace_answer(uint64_t request, ec outcome) = 0;
   virtual void say_closed(ec why) = 0; ///< Something went wrong.
+
+  /// Returns true if the answer will be delivered again once the audit log is written.
+  virtual bool holds_for_audit(const outgoing&) {
+    return false;
+  }
 };
 
 } // namespace parley::core
