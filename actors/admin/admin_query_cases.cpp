@@ -23,7 +23,7 @@ bool is_for(const admin::addressee& to, const command_body& what) {
       || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
   if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery,
-             change_service_token, revoke_access, show_usage>(what))
+             change_service_token, revoke_access, show_usage, suspend_tenant>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);

@@ -4,6 +4,7 @@
 #include "node/ask_node.hpp"
 #include "persistence/backup/cluster/access_review.hpp"
 #include "schema/limits/backups.hpp"
+#include "schema/tenants.hpp"
 
 #include <algorithm>
 #include <span>
@@ -17,12 +18,24 @@ std::span<const review_finding> first_findings(const access_review& x, size_t co
   return std::span{x.findings}.first(std::min(x.findings.size(), count));
 }
 
+/// Removes a webhook that was removed, and switches off one that was changed.
+change_webhook revocation_of(webhook_id id, const review_finding& x) {
+  change_webhook result{change_webhook::verb::remove};
+  result.values.id = id;
+  if (!x.later_hash.empty()) {
+    result.what = change_webhook::verb::change;
+    result.values.off = true;
+    result.sets = change_webhook::off;
+  }
+  return result;
+}
+
 } // namespace
 
 void log_access_review(const access_review& x) {
   for (auto& finding : first_findings(x, limits::findings_listed))
-    log::warn("event=restore-undoes what={} user={} name={}", word_of(finding.what), finding.user,
-              finding.name);
+    log::warn("event=restore-undoes what={} user={} name={}", word_of(finding.what),
+              shown_user_of(finding), finding.name);
   for (auto& gap : x.gaps)
     log::warn("event=restore-cannot-know text={}", gap);
 }
@@ -63,9 +76,10 @@ facts revived_access::describe() const {
   auto& known = review() != nullptr ? *review() : absent;
   facts findings;
   for (auto& x : first_findings(known, limits::findings_listed))
-    findings.push_back({"what",
-                        word_of(x.what),
-                        {{"user", x.user}, {"name", x.name}, {"revocable", can_revoke(x)}}});
+    findings.push_back(
+      {"what",
+       word_of(x.what),
+       {{"user", shown_user_of(x)}, {"name", x.name}, {"revocable", can_revoke(x)}}});
   facts gaps;
   for (auto& x : known.gaps)
     gaps.emplace_back("text", x);
@@ -128,6 +142,15 @@ status revived_access::revoke(const review_finding& x, const std::stop_token& st
     return command({user, revoke_access{{}, x.hash, x.later_hash, known.restored_from}}, stop);
   if (x.what == kind::lock && x.until > wall_clock())
     return command({user, lock_account{x.until}}, stop);
+  if (x.what == kind::narrowed_key)
+    return command({user, revoke_access{.narrowed_key = x.hash, .lost_scopes = x.lost_scopes}},
+                   stop);
+  if (x.what == kind::suspended_tenant)
+    return command({tenant_owner(x.name), suspend_tenant{}}, stop);
+  if (auto settings = endpoint_->dir->settings.get(); settings && x.what == kind::webhook)
+    for (auto& hook : settings->webhooks)
+      if (std::to_string(hook.id.value) == x.name && hash_of_receiver(hook) == x.hash)
+        return command({admin::every_shard{}, revocation_of(hook.id, x)}, stop);
   if (x.what == kind::operator_key
       && std::ranges::count(known.operators, x.hash, &operator_key::hash) != 0)
     return command(

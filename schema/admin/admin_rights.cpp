@@ -20,7 +20,7 @@ bool is_for_nodes(const request_body& x) {
   auto given = std::get_if<give_command>(&x);
   auto change = given != nullptr ? std::get_if<change_operations>(&given->what) : nullptr;
   return std::holds_alternative<backup_step>(x)
-         || (given != nullptr && is_any<revoke_access>(given->what))
+         || (given != nullptr && is_any<revoke_access, suspend_tenant>(given->what))
          || (change != nullptr && change->what > change_operations::verb::schedule
              && change->what != change_operations::verb::take_over);
 }

@@ -32,7 +32,7 @@ size_t inbox::open() const noexcept {
 
 void inbox::on(const command& x) {
   auto needs_account = !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases,
-                               resolve_name, show_usage>(*x.what)
+                               resolve_name, show_usage, suspend_tenant>(*x.what)
                        && !is_of_webhooks(*x.what) && !is_of_settings(*x.what);
   if ((needs_account && !state_.account) || (state_.failed() && travels(*x.what)))
     return state_.out->outcomes.push_back(
@@ -149,6 +149,9 @@ void inbox::execute(uint64_t ticket, const revoke_access& x) {
   if (has_old_password)
     account.password_hash = x.later_password;
   std::erase_if(account.keys, is_revoked);
+  for (auto& known : account.keys)
+    if (known.token_hash == x.narrowed_key)
+      known.scopes &= static_cast<scopes>(~x.lost_scopes);
   std::vector<device_id> ended;
   for (auto& known : account.devices)
     if (is_revoked(known) || (has_old_password && known.created > x.restored))

@@ -101,6 +101,8 @@ ec apply(const change_webhook& x, cluster_settings& to, time_us now, facts& show
     return ec::forbidden;
   if (clashes(*hook, to))
     return ec::conflict;
+  if ((x.sets & change_webhook::off) != 0 && hook->off) // A takeover must not switch it on.
+    std::erase(to.operations.takeover.paused_webhooks, id);
   if (x.what == verb::renew_secret) {
     replace_secret(*hook, make_token(), now);
   } else if (sets_secret(x) && x.values.secret != hook->secret) {

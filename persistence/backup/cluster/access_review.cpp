@@ -1,6 +1,7 @@
 #include "persistence/backup/cluster/access_review.hpp"
 
 #include "persistence/backup/cluster/change_replay.hpp"
+#include "schema/app_ids.hpp"
 #include "schema/cluster_settings.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -92,6 +93,24 @@ bool has_lost_access(const webhook& x, const cluster_settings& later) {
   return now->url != x.url || now->secret != x.secret || (now->off && !x.off && !is_paused);
 }
 
+/// Switching off a changed before-send hook would let all messages pass, so it is only listed.
+review_finding finding_of(const webhook& x, const cluster_settings& later) {
+  review_finding result{finding_kind::webhook, {}, std::to_string(x.id.value)};
+  auto now = std::ranges::find(later.webhooks, x.id, &webhook::id);
+  if (now != later.webhooks.end())
+    result.later_hash = hash_of_receiver(*now);
+  if (now == later.webhooks.end() || now->off || !x.before_send)
+    result.hash = hash_of_receiver(x);
+  return result;
+}
+
+std::string marked_id_of(const record::account& x) {
+  if (!is_derived_name(x.name) || x.subject.empty())
+    return {};
+  return (x.tenant.empty() ? "" : std::string{tenant_mark} + x.tenant + "/")
+         + std::string{app_id_mark} + x.subject;
+}
+
 class access_comparison {
 public:
   explicit access_comparison(std::set<review_finding>& out) : out_(out) {
@@ -117,6 +136,11 @@ public:
   }
 
 private:
+  void add(const record::account& of, review_finding x) {
+    x.shown_user = marked_id_of(of);
+    out_.insert(std::move(x));
+  }
+
   void compare_settings(const settings_ptr& then, const settings_ptr& later) {
     if (!then || !later)
       return;
@@ -125,7 +149,7 @@ private:
         out_.insert({finding_kind::operator_key, {}, x.name, x.hash});
     for (auto& x : then->webhooks)
       if (has_lost_access(x, *later))
-        out_.insert({finding_kind::webhook, {}, std::to_string(x.id.value)});
+        out_.insert(finding_of(x, *later));
   }
 
   void compare_tenants(std::string_view then, std::string_view later) {
@@ -155,7 +179,7 @@ private:
       return;
     auto& user = before->name;
     if (after->closed != 0) {
-      out_.insert({finding_kind::closed_account, user});
+      add(*before, {finding_kind::closed_account, user});
       return;
     }
     for (auto& x : before->keys)
@@ -163,17 +187,21 @@ private:
           now == after->keys.end())
         out_.insert({finding_kind::api_key, user, x.name, x.token_hash});
       else if ((x.scopes & ~now->scopes) != 0)
-        out_.insert({finding_kind::narrowed_key, user, x.name});
+        out_.insert({.what = finding_kind::narrowed_key,
+                     .user = user,
+                     .name = x.name,
+                     .hash = x.token_hash,
+                     .lost_scopes = static_cast<uint16_t>(x.scopes & ~now->scopes)});
     if (!before->password_hash.empty() && before->password_hash != after->password_hash)
-      out_.insert({finding_kind::password, user, {}, before->password_hash, after->password_hash});
+      add(*before, {finding_kind::password, user, {}, before->password_hash, after->password_hash});
     if (after->locked_until > before->locked_until
         || (after->locked_by_app && !before->locked_by_app))
-      out_.insert({finding_kind::lock,
-                   user,
-                   {},
-                   {},
-                   {},
-                   after->locked_by_app ? INT64_MAX : after->locked_until});
+      add(*before, {finding_kind::lock,
+                    user,
+                    {},
+                    {},
+                    {},
+                    after->locked_by_app ? INT64_MAX : after->locked_until});
     compare_devices(*before, *after);
   }
 
@@ -185,7 +213,7 @@ private:
       if (before.name == service_name)
         out_.insert({finding_kind::service_token, before.name});
       else
-        out_.insert({finding_kind::device, before.name, in_hex(x.id), x.token_hash});
+        add(before, {finding_kind::device, before.name, in_hex(x.id), x.token_hash});
     }
   }
 
@@ -273,7 +301,16 @@ access_review review_access(backup_target& in, const std::vector<rollback>& roll
 }
 
 bool can_revoke(const review_finding& x) {
-  return x.what <= finding_kind::lock;
+  return x.what <= finding_kind::lock || x.what == finding_kind::suspended_tenant
+         || !x.hash.empty();
+}
+
+std::string hash_of_receiver(const webhook& x) {
+  return hash_token(x.url + " " + x.secret);
+}
+
+const std::string& shown_user_of(const review_finding& x) {
+  return x.shown_user.empty() ? x.user : x.shown_user;
 }
 
 std::string_view word_of(review_finding::kind x) {
@@ -296,8 +333,8 @@ std::string_view word_of(review_finding::kind x) {
 }
 
 std::string in_words(const review_finding& x) {
-  return std::string{word_of(x.what)} + " " + x.user + (x.user.empty() || x.name.empty() ? "" : "/")
-         + x.name;
+  return std::string{word_of(x.what)} + " " + shown_user_of(x)
+         + (x.user.empty() || x.name.empty() ? "" : "/") + x.name;
 }
 
 } // namespace parley

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "persistence/backup/cluster/cluster_restore.hpp"
+#include "schema/webhook.hpp"
 
 // A restore to an earlier moment also undoes the revocations and erasures since. The target still
 // has the later state, so the two can be compared.
@@ -18,6 +19,12 @@ access_review review_access(backup_target& in, const std::vector<rollback>& roll
 
 /// Returns true if the finding is an access that a command can revoke again.
 bool can_revoke(const review_finding& x);
+
+/// Returns the `hash` of a webhook's finding, which covers its URL and its secret.
+std::string hash_of_receiver(const webhook& x);
+
+/// Returns the user as operators write it: by the app's id if the name is derived.
+const std::string& shown_user_of(const review_finding& x);
 
 /// Returns the word for the kind of a finding, such as "api-key".
 std::string_view word_of(review_finding::kind x);

@@ -233,9 +233,9 @@ class GoingBack(Case):
         for token, path in (kept, "/v1/users"), (gone, "/v1/me"):
             self.assertEqual(request(node, "GET", path, None, token).status, 200)
 
-    def test_lost_scopes_webhooks_and_the_states_of_tenants_are_listed(self) -> None:
+    def test_lost_scopes_webhooks_and_the_states_of_tenants_are_revoked(self) -> None:
         original = self.begin(self.node())
-        key = add_key(original, "configure")
+        key = add_key(original, "configure", "users", "rooms")
         setup = self.place / "setup.toml"
 
         def set_scopes(*scopes: str) -> None:
@@ -245,23 +245,35 @@ class GoingBack(Case):
         def put(tenant: str, **fields: object) -> None:
             succeed(original, "PUT", f"/v1/tenants/{tenant}", fields, key)
         set_scopes("send", "configure")
-        _, removed = (original.operate("POST", "webhooks", {"pull": True}).json["id"]
-                      for _ in range(2))
+        kept, removed, off = (original.operate("POST", "webhooks", {"pull": True}).json["id"]
+                              for _ in range(3))
+        succeed(original, "PUT", "/v1/users/id:7", {}, key)
+        room = succeed(original, "PUT", "/v1/rooms/key:a", {"title": "a"}, key)["room"]
         put("unchanged", suspended=True)
         put("north")
         put("west", delete_after_days=1)
         moment = self.ship(original, "early")
         set_scopes("send")
         original.ctl("webhook", "remove", str(removed), "--yes")
+        original.ctl("webhook", "off", str(off))
+        succeed(original, "DELETE", f"/v1/conversations/{room}", None, key)
+        succeed(original, "PUT", "/v1/users/id:7", {"locked": True}, key)
         put("north", suspended=True)
         put("west", suspended=False)
         self.ship(original, "later")
         original.kill()
 
         node = self.node(*self.restore_as("takeover"), "--restore-moment", in_utc(moment))
-        self.assertEqual({(x["what"], x["name"]) for x in node.ctl("backup", "review")["undone"]},
-                         {("narrowed-key", "bot"), ("webhook", str(removed)),
+        self.assertEqual({(x["what"], x["name"] or x["user"])
+                          for x in node.ctl("backup", "review", "--revoke")["undone"]},
+                         {("narrowed-key", "bot"), ("webhook", str(removed)), ("webhook", str(off)),
+                          ("lock", "id:7"), ("erased-messages", f"{room} all"),
                           ("suspended-tenant", "north"), ("cancelled-deletion", "west")})
+        wait_for(lambda: {x["id"]: x["state"] for x in node.ctl("webhook", "list")["webhooks"]}
+                 == {kept: "on", off: "off"})
+        self.assertEqual(succeed(node, "GET", "/v1/tenants/north", None, key)["state"], "suspended")
+        bot, = (x for x in node.ctl("inspect", "user", "shop")["keys"] if "bot" in x.values())
+        self.assertEqual(bot["scopes"], "send")
 
     def test_timers_fire_again_with_their_ids_and_the_restore_is_told_on_request(self) -> None:
         original = self.begin(self.node())
@@ -321,6 +333,15 @@ class Commands(Case):
         self.assertIn("verification of the backups failed", ctl(node, "status").stdout)
         self.ship(node, "behind it")
         self.assertEqual(self.restored_texts(), ["in the hole", "behind it"])
+
+    def test_a_restore_counts_the_files_that_were_shipped(self) -> None:
+        node = self.begin(self.node())
+        wait_for(lambda: self.listed()["backups"])
+        send_file(node, self.ada, "@bob", b"after the backup")
+        self.ship(node, "behind the file")
+        said = run(PARLEYCTL, "--json", "backup", "restore", self.target, self.place / "data",
+                   "--as", "copy")
+        self.assertEqual(json.loads(said.stdout)["files"], 1)
 
     def test_compact_can_wait_for_its_end(self) -> None:
         node = self.node()

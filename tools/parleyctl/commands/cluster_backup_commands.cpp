@@ -125,7 +125,7 @@ restore_progress shown_on(progress_line& line, const stored_backup& x) {
 }
 
 status restore_into(const std::filesystem::path& dir, restore_job& job, restore_as choice,
-                    const std::string& data_key) {
+                    const std::string& data_key, uint64_t& written_files) {
   rocks_options options;
   std::unique_ptr<store> rows;
   std::unique_ptr<file_store> files;
@@ -134,8 +134,13 @@ status restore_into(const std::filesystem::path& dir, restore_job& job, restore_
     done = open_rocks_store(dir, options, rows);
   if (done.ok())
     done = file_store::open(dir, options.reserve_bytes, options.cipher, files);
-  auto take_file = [&files](shard_id, const file_ref& file, const part_reader& read) {
-    return files->has(file) ? status{} : write_to_disk(*files, file, read);
+  auto take_file = [&files, &written_files](shard_id, const file_ref& file,
+                                            const part_reader& read) {
+    if (files->has(file))
+      return status{};
+    auto written = write_to_disk(*files, file, read);
+    written_files += written.ok();
+    return written;
   };
   progress_line line{"restore"};
   if (!done.ok())
@@ -291,7 +296,8 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
                           + "); give an empty directory");
   if (auto why = job.warning_of_loss(); !why.empty())
     warn(why);
-  if (auto restored = restore_into(words.to, job, words.choice, data_key); !restored.ok()) {
+  uint64_t files = 0;
+  if (auto restored = restore_into(words.to, job, words.choice, data_key, files); !restored.ok()) {
     std::error_code ignored;
     for (auto& x : contents_of(words.to))
       std::filesystem::remove_all(x, ignored);
@@ -303,8 +309,9 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
   advise_on(words.choice);
   if (words.choice == restore_as::takeover)
     warn("the old deployment is fenced in " + target_in(words) + ", so start the new one now");
-  return show_backup(how, summary_of(job.source().manifest, target_in(words)),
-                     "is restored into " + words.to);
+  auto summary = summary_of(job.source().manifest, target_in(words));
+  summary.files = files; // The manifest lacks those that were shipped after its backup.
+  return show_backup(how, summary, "is restored into " + words.to);
 }
 
 void advise_on(restore_as choice) {

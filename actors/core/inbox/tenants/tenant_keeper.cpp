@@ -8,7 +8,11 @@ namespace parley::core {
 
 namespace {
 
-const complaint no_such_tenant{ec::no_request, "there is no such tenant"};
+const complaint no_such_tenant{ec::not_found, "there is no such tenant"};
+
+/// Backends of release 0.4.0 wait for this code to learn that a deletion has ended.
+const complaint no_tenant_to_show{ec::no_request, "there is no such tenant"};
+
 const complaint is_being_deleted{ec::locked, "the tenant is being deleted"};
 
 } // namespace
@@ -72,13 +76,24 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_tenant& bod
 
 void tenant_keeper::decide(const waiting_request& x, const wire::get_tenant&) {
   when_known([this, x] {
-    own_->row ? io_.answer_from_memory(x, shown_tenant(*own_->row)) : io_.refuse(x, no_such_tenant);
+    own_->row ? io_.answer_from_memory(x, shown_tenant(*own_->row))
+              : io_.refuse(x, no_tenant_to_show);
   });
 }
 
 void tenant_keeper::decide(const waiting_request& x, const wire::delete_tenant&) {
   when_known([this, x] {
-    own_->row ? change_state(x, wire::tenant_state::deleting) : io_.refuse(x, no_such_tenant);
+    own_->row ? change_state(x, wire::tenant_state::deleting) : io_.refuse(x, no_tenant_to_show);
+  });
+}
+
+void tenant_keeper::execute(uint64_t ticket, const suspend_tenant&) {
+  when_known([this, ticket] {
+    auto answer = [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); };
+    if (!own_->row || own_->row->state != wire::tenant_state::active)
+      return io_.commit({}, answer);
+    enter(wire::tenant_state::suspended);
+    commit_row(true, nullptr, answer);
   });
 }
 

@@ -40,6 +40,7 @@ public:
   void decide(const waiting_request& x, const wire::put_quotas& body);
   void decide(const waiting_request& x, const wire::get_usage& body);
   void execute(uint64_t ticket, const show_usage& x);
+  void execute(uint64_t ticket, const suspend_tenant& x);
 
   /// Takes `announce` and `go_on`.
   void take(const tenant_news& x);
