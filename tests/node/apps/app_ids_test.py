@@ -214,9 +214,10 @@ class Users(App):
         self.assertEqual((made["display_name"], made["avatar"], made["locked"]),
                          ("Ada", "https://a.example", False))
         self.assertEqual(self.does(self.key, put, {}, 200), made)
-        self.assertEqual(self.does(self.key, put, {"locked": True}, 200), made | {"locked": True})
+        locked = made | {"locked": True, "locked_by_app": True}
+        self.assertEqual(self.does(self.key, put, {"locked": True}, 200), locked)
         self.assertEqual(self.does(self.key, put, {"display_name": "A."}, 200),
-                         made | {"display_name": "A.", "locked": True})
+                         locked | {"display_name": "A."})
         self.does(self.key, put, {"avatar": "", "locked": False}, 200)
         shown = self.does(self.user().token, f"GET users/@{made['name']}")
         self.assertEqual((shown["display_name"], shown.get("avatar", "")), ("A.", ""))
@@ -273,7 +274,9 @@ class Users(App):
     def test_the_locks_of_backend_and_operator_are_separate(self) -> None:
         ada = self.user()
         self.assertEqual(self.node.order(ada.name, "lock").status, 204)
-        self.assertFalse(self.does(self.key, f"PUT users/{ada.id}", {"locked": False})["locked"])
+        shown = self.does(self.key, f"PUT users/{ada.id}", {"locked": False})
+        self.assertEqual((shown["locked"], "locked_until" in shown, "locked_by_app" in shown),
+                         (True, True, False))
         self.refused("locked", ada.token, "GET me")
         self.does(self.key, f"PUT users/{ada.id}", {"locked": True})
         self.assertEqual(self.node.order(ada.name, "unlock").status, 204)
@@ -385,7 +388,7 @@ class WebSocket(App):
         self.assertEqual(made["display_name"], "Ada")
         again = stream.ask("put_user", id="ws", display_name="Eve", locked=True,
                            changes={"locked": True})["user"]
-        self.assertEqual(again, made | {"locked": True, "repeated": True})
+        self.assertEqual(again, made | {"locked": True, "locked_by_app": True, "repeated": True})
 
     def test_import_account_takes_an_id(self) -> None:
         session = self.stream(self.key, "quiet_login").ask("import_account", id="in")["session"]

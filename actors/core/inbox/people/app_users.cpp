@@ -115,16 +115,20 @@ void app_users::put(const waiting_request& x, const wire::put_user& body) {
     if (state_.is_locked() || has_other_rights)
       disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
     tell_of_rights(state_);
+    auto until = then.locked_until > state_.now.trusted() ? then.locked_until : 0;
     io_.answer(x, wire::app_user{then.name,
                                  app_id_of(then),
                                  {then.profile.display_name, then.profile.avatar},
-                                 then.locked_by_app,
+                                 then.locked_by_app || until != 0,
                                  existed,
                                  then.confined,
                                  then.directory,
                                  then.data,
                                  then.tenant,
-                                 then.rights});
+                                 then.rights,
+                                 until,
+                                 then.locked_by_app,
+                                 state_.tenant_policy.quotas().users});
   });
 }
 
