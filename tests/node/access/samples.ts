@@ -340,6 +340,7 @@ export const samples: Record<string, Make> = {
   "query_rooms": fixed({ tags: ["a"] }),
   "delivery": plus(message(), peer()),
   "export_user": peer(),
+  "(export a file)": async s => ({ name: (await s.owner()).name, sha256: (await s.picture()).sha256 }),
   "erase_user": newUser(),
   "get_erasure": async s => {
     const { name } = await s.newUser();

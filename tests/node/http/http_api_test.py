@@ -25,6 +25,7 @@ LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions
             "GET /v1/conversations/{conversation}/cases/{seq}",
             "POST /v1/conversations/{conversation}/cases/{seq}/decision", "GET /v1/active-rooms",
             "GET /v1/users/{name}/export", "POST /v1/users/{name}/erasure",
+            "GET /v1/users/{name}/export/files/{sha256}",
             "GET /v1/users/{name}/erasure", "DELETE /v1/conversations/{conversation}",
             *(x.format("/v1/conversations/{conversation}/messages/{seq}") for x in (
                 "PUT {}/vote", "POST {}/end-poll", "PUT {}/reminder", "DELETE {}/reminder"))}

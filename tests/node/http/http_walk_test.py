@@ -261,6 +261,8 @@ class Walk(unittest.TestCase):
         sent = self.go(self.node.account("gone"), f"POST {MESSAGES}", {"text": "bye"},
                        conversation="@bob")
         self.go(self.key, "GET /v1/users/{name}/export", name="@gone")
+        self.go(self.key, "GET /v1/users/{name}/export/files/{sha256}", name="@bob",
+                sha256=hashlib.sha256(PICTURE).hexdigest())
         self.go(self.key, "DELETE /v1/conversations/{conversation}",
                 conversation=sent["conversation"])
         for method in "POST", "GET":

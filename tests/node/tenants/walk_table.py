@@ -91,7 +91,7 @@ NAMING_ROUTES: list[Sample] = [
           "GET rooms/$room", "GET rooms/$room/pins", "GET rooms/$room/members",
           "GET rooms/$room/log", "GET rooms/$room/links", f"PUT rooms/$room/pins/{SEQ}",
           f"DELETE rooms/$room/pins/{SEQ}", "GET tenants/$tenant", "GET users/$at/export",
-          "GET tenants/$tenant/usage"),
+          "GET users/$at/export/files/$file", "GET tenants/$tenant/usage"),
     ("PUT tenants/$tenant/quotas", {"max_users": 1000}),
     *same("POST sessions", *LOGINS),
     *same("POST reports", *REPORTS),

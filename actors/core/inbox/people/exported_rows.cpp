@@ -24,7 +24,6 @@ constexpr size_t rows_per_conversation = 4096;
 enum account_result : uint8_t {
   sessions_result,
   invitations_result,
-  reports_result,
   push_result,
   user_case_result
 };
@@ -128,7 +127,6 @@ json scheduled_in(const std::vector<row>& found) {
 std::vector<query> queries_of_account(user_id user, std::string_view tenant) {
   return {{keys::online_sessions(user)},
           {keys::invitations(user)},
-          query::of_row(keys::reports_made(user)),
           query::of_row(keys::push_user(user)),
           query::of_row(keys::report_case(reports_of(user, tenant), 0))};
 }
@@ -159,20 +157,34 @@ json of_account(const record::account& x, const results& found) {
   auto invitations = each_in<record::invitation>(found[invitations_result], [](auto, auto& y) {
     return json{{"room", in_hex(y.room)}, {"title", y.title}, {"by", y.by}, {"until", y.until}};
   });
-  auto reports = json::array();
-  auto made =
-    first_in<record::reports_made>(found[reports_result]).value_or(record::reports_made{});
-  for (auto& y : made.all)
-    reports.push_back({{"time", y.time},
-                       {"conversation", in_hex(y.conversation)},
-                       {"seq", y.seq},
-                       {"user", y.user},
-                       {"reason", wire::name_of(y.reason)}});
   return {{"account", std::move(account)},
           {"online_sessions", std::move(sessions)},
           {"invitations", std::move(invitations)},
-          {"reports", std::move(reports)},
           {"decisions", decisions_in(found[user_case_result], x.name)}};
+}
+
+json of_report(const record::report_made& x, std::string_view by,
+               const std::vector<row>& its_case) {
+  json result{{"time", x.time},
+              {"conversation", in_hex(x.conversation)},
+              {"seq", x.seq},
+              {"user", x.user},
+              {"reason", wire::name_of(x.reason)}};
+  for (auto& own : texts_of_reports(its_case, by))
+    result["text"] = own["text"];
+  return result;
+}
+
+json annotations_in(conversation_id id, const row& revised) {
+  auto result = json::array();
+  if (auto state = record::decode<record::revised>(revised.value.bytes()))
+    for (auto& x : state->annotations)
+      if (!x.data.empty())
+        result.push_back({{"conversation", in_hex(id)},
+                          {"seq", keys::seq_at_end(revised.key.bytes())},
+                          {"name", x.name},
+                          {"data", app_data_in(x.data)}});
+  return result;
 }
 
 json of_contact(const row& x) {

@@ -18,6 +18,13 @@ using results = std::vector<std::vector<row>>;
 std::vector<query> queries_of_account(user_id user, std::string_view tenant);
 nlohmann::json of_account(const record::account& x, const results& found);
 
+/// The text of a report is in its case, while that exists.
+nlohmann::json of_report(const record::report_made& x, std::string_view by,
+                         const std::vector<row>& its_case);
+
+/// Returns an array of the annotations of one message.
+nlohmann::json annotations_in(conversation_id id, const row& revised);
+
 /// Returns null for a row that only remembers a version.
 nlohmann::json of_contact(const row& x);
 

@@ -16,14 +16,17 @@ namespace parley::core {
 
 namespace {
 
-enum class export_section : uint8_t { account, contacts, files, listed, unlisted, end };
+/// The reports on one page. Each needs the row of its case.
+constexpr size_t reports_per_export_page = 16;
+
+enum class export_section : uint8_t { account, reports, contacts, files, listed, unlisted, end };
 
 /// Where a page begins. As bytes it is its members in this order.
 struct export_place {
   export_section section = export_section::account;
   user_id after{};  ///< The last contact, file or conversation that was begun.
   user_id keeper{}; ///< Of that file.
-  seq_t seq = 0;    ///< The next record of that conversation; 0: it is done.
+  seq_t seq = 0;    ///< The next report, or the next record of that conversation; 0: it is done.
 
   key bytes() const {
     return key{}.byte(static_cast<uint8_t>(section)).id(after).id(keeper).number(seq);
@@ -67,7 +70,8 @@ struct user_export::page {
   size_t reads = 0;
   nlohmann::json data = nlohmann::json::object();
   std::vector<frame> records{};
-  size_t bytes = 0; ///< Of the records.
+  size_t bytes = 0; ///< Of the records and their annotations.
+  std::vector<record::report_made> reports{};
 
   // Of the conversation whose records are read.
   record::member member{};
@@ -79,10 +83,30 @@ void user_export::decide(const waiting_request& x, const wire::export_user& body
     return io_.refuse(x, ec::unknown_user);
   if (state_.account->role != record::role::person)
     return io_.refuse(x, forbidden("this is the account of a service", "name a user"));
+  if (!body.file.empty())
+    return send_file(x, body);
   auto at = export_place::read(body.page);
   if (!at)
     return io_.refuse(x, {ec::malformed, "'page' must be the 'next' of an answer"});
   go_on(std::make_shared<page>(page{x, *at}));
+}
+
+void user_export::send_file(const waiting_request& x, const wire::export_user& body) {
+  auto file = file_ref::of(body.file, 0);
+  if (!file)
+    return io_.refuse(x, ec::malformed);
+  auto shard = shard_of(state_.id);
+  io_.load({query::of_row(keys::kept_file(state_.id, file->id())),
+            query::of_row(keys::banned_file(shard, file->id()))},
+           [this, x, body, shard](const rows& found) {
+             std::optional<record::kept_file> kept;
+             for (auto& row : found.results[0])
+               kept = record::decode<record::kept_file>(row.value.bytes());
+             if (!kept || kept->file.hash_bytes() != body.file || !found.results[1].empty())
+               return io_.refuse(x, ec::unknown_file);
+             state_.out->files.push_back(
+               get_piece{{x.from->session, x.what.number}, kept->file, shard, body.offset});
+           });
 }
 
 void user_export::read(const page_ptr& x, std::vector<query> queries,
@@ -111,6 +135,8 @@ void user_export::go_on(const page_ptr& x) {
   if (at.section == account)
     return read(x, exported_rows::queries_of_account(id, state_.tenant()),
                 &user_export::take_account);
+  if (at.section == reports)
+    return read(x, {query::of_row(keys::reports_made(id))}, &user_export::take_reports);
   if (at.section == contacts)
     return read(x,
                 {page_behind(keys::contacts(id), keys::contact(id, at.after), limits::page_rows)},
@@ -135,6 +161,27 @@ void user_export::go_on(const page_ptr& x) {
 void user_export::take_account(const page_ptr& x, const rows& found) {
   x->data = exported_rows::of_account(*state_.account, found.results);
   x->at.next_section();
+  go_on(x);
+}
+
+void user_export::take_reports(const page_ptr& x, const rows& found) {
+  record::reports_made made;
+  for (auto& row : found.results[0])
+    made = record::decode<record::reports_made>(row.value.bytes()).value_or(made);
+  std::vector<query> cases;
+  for (auto& i = x->at.seq; i < made.all.size() && cases.size() < reports_per_export_page; ++i) {
+    auto& report = x->reports.emplace_back(made.all[i]);
+    cases.push_back(query::of_row(keys::report_case(report.conversation, report.seq)));
+  }
+  if (x->at.seq >= made.all.size())
+    x->at.next_section();
+  cases.empty() ? go_on(x) : read(x, std::move(cases), &user_export::take_cases);
+}
+
+void user_export::take_cases(const page_ptr& x, const rows& found) {
+  for (size_t i = 0; i < x->reports.size(); ++i)
+    x->data["reports"].push_back(
+      exported_rows::of_report(x->reports[i], state_.account->name, found.results[i]));
   go_on(x);
 }
 
@@ -199,8 +246,13 @@ void user_export::take_messages(const page_ptr& x, const rows& found) {
   auto id = same_bits<conversation_id>(x->at.after);
   if (!found.results.empty()) {
     x->at.seq = 0;
+    auto& states = found.results[1]; // Their page may end before that of the messages.
+    auto covered = states.empty() ? UINT64_MAX : keys::seq_at_end(states.back().key.bytes());
     for (auto& row : found.results[0]) {
-      x->at.seq = keys::seq_at_end(row.key.bytes()) + 1;
+      x->at.seq = keys::seq_at_end(row.key.bytes());
+      if (x->at.seq > covered || x->bytes >= limits::page_bytes)
+        break;
+      ++x->at.seq;
       auto stored = wire::decode_server(row.value);
       auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
       auto is_about_user = [&] {
@@ -208,8 +260,15 @@ void user_export::take_messages(const page_ptr& x, const rows& found) {
                || (message->aside == 0 && is_in_stay(x->member, message->seq)
                    && (x->is_direct || names_user(*message, state_.account->name)));
       };
-      if (message != nullptr && is_about_user())
-        x->bytes += x->records.emplace_back(row.value).size_bytes();
+      if (message == nullptr || !is_about_user())
+        continue;
+      x->bytes += x->records.emplace_back(row.value).size_bytes();
+      auto state = std::ranges::find(states, keys::revised(id, message->seq), &parley::row::key);
+      if (state != states.end()) {
+        x->bytes += state->value.size_bytes();
+        for (auto& shown : exported_rows::annotations_in(id, *state))
+          x->data["annotations"].push_back(std::move(shown));
+      }
     }
   }
   auto last = x->is_direct || x->member.left == 0 ? UINT64_MAX : x->member.left;
@@ -219,7 +278,10 @@ void user_export::take_messages(const page_ptr& x, const rows& found) {
   if (x->at.seq == 0 || x->bytes >= limits::page_bytes
       || (has_begun && x->reads >= limits::reads_per_export_page))
     return go_on(x);
-  read(x, {{keys::messages(id, x->at.seq, last), limits::page_rows, limits::page_bytes}},
+  read(x,
+       {{keys::messages(id, x->at.seq, last), limits::page_rows, limits::page_bytes},
+        {keys::revised(id, x->at.seq, std::min(last, UINT64_MAX - 1)), limits::page_rows,
+         limits::page_bytes}},
        &user_export::take_messages);
 }
 

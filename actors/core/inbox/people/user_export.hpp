@@ -10,7 +10,7 @@ namespace parley::core {
 /// of conversations in other shards, so it works for a locked user and changes nothing. A page says
 /// where the next one begins, so any node can go on after any failure.
 ///
-///   account --> contacts --> files --> each listed conversation --> each unlisted one
+///   account --> reports --> contacts --> files --> each listed conversation --> each unlisted one
 class user_export {
 public:
   user_export(inbox_state& state, inbox_io& io) : state_(state), io_(io) {}
@@ -23,8 +23,11 @@ private:
 
   void read(const page_ptr& x, std::vector<query> queries,
             void (user_export::*then)(const page_ptr&, const rows&));
+  void send_file(const waiting_request& x, const wire::export_user& body);
   void go_on(const page_ptr& x);
   void take_account(const page_ptr& x, const rows& found);
+  void take_reports(const page_ptr& x, const rows& found);
+  void take_cases(const page_ptr& x, const rows& found);
   void take_contacts(const page_ptr& x, const rows& found);
   void take_files(const page_ptr& x, const rows& found);
   void take_entry(const page_ptr& x, const rows& found);

@@ -36,24 +36,55 @@ struct upload {
   uint64_t sent = 0;
   sha256 hash;
   std::string part;
-  std::string found; ///< The hash, with the last part.
+  std::string found;      ///< The hash, with the last part.
+  std::string over_quota; ///< The text of that refusal. From then on the parts are only hashed.
 };
 
 void put_next(http_call& x, const std::shared_ptr<upload>& all);
 
+void reply_stored(http_call& x, const upload& all) {
+  x.reply(201, {{"sha256", to_hex(all.found)}, {"size", all.sent}});
+}
+
+void ask_if_stored(http_call& x, const std::shared_ptr<upload>& all) {
+  x.try_to(wire::put_file{all->found, all->sent, 0}, [&x, all](const wire::server_body& said) {
+    if (is_busy(said))
+      return x.later([&x, all] { ask_if_stored(x, all); });
+    auto state = std::get_if<wire::file_state>(&said);
+    if (state == nullptr)
+      return x.reply(said);
+    state->stored ? reply_stored(x, *all) : x.refuse(ec::quota_exceeded, all->over_quota);
+  });
+}
+
+/// A file that the user already has needs no quota, but only its hash shows that.
+void skip_part(http_call& x, const std::shared_ptr<upload>& all) {
+  all->sent += all->part.size();
+  auto least = all->size == limits::file_bytes_max ? all->sent : all->size;
+  if (least > limits::upload_hashed_over_quota_bytes)
+    return x.refuse(ec::quota_exceeded, all->over_quota);
+  all->found.empty() ? put_next(x, all) : ask_if_stored(x, all);
+}
+
 void put_part(http_call& x, const std::shared_ptr<upload>& all) {
+  if (!all->over_quota.empty())
+    return skip_part(x, all);
   wire::put_file piece{all->name, all->size, all->sent, all->part, true, all->found};
   if (all->size == 0)
     piece = {all->found, 0, 0};
   x.try_to(piece, [&x, all](const wire::server_body& said) {
     if (is_busy(said))
       return x.later([&x, all] { put_part(x, all); });
+    if (auto error = std::get_if<wire::error>(&said); error && error->code == ec::quota_exceeded) {
+      all->over_quota = error->text.empty() ? text_of(error->code) : error->text;
+      return skip_part(x, all);
+    }
     auto state = std::get_if<wire::file_state>(&said);
     if (state == nullptr)
       return x.reply(said);
     all->sent += all->part.size();
     if (state->stored)
-      return x.reply(201, {{"sha256", to_hex(all->found)}, {"size", all->sent}});
+      return reply_stored(x, *all);
     if (state->held != all->sent || !all->found.empty())
       return x.refuse(ec::overloaded, "the start of this upload was dropped (a user has up to "
                                         + std::to_string(limits::uploads_per_user)
@@ -272,6 +303,21 @@ void download_file(http_call& x) {
       });
     });
   });
+}
+
+void export_file(http_call& x) {
+  auto digits = x.take_text("sha256");
+  auto file = file_ref::of(from_hex(digits).value_or(""), 0);
+  if (!file)
+    return x.refuse(ec::malformed, "'sha256' must be 64 hexadecimal digits");
+  auto name = x.arguments()["name"].get<std::string>().substr(1);
+  auto piece_at = [name, file](uint64_t offset) {
+    return wire::export_user{name, {}, file->hash_bytes(), offset};
+  };
+  expect<wire::file_piece>(x, piece_at(0),
+                           [&x, digits, file, piece_at](const wire::file_piece& first) {
+                             show_file(x, {digits, {}, first.size, file->hash_bytes()}, piece_at);
+                           });
 }
 
 void download_avatar(http_call& x) {

@@ -12,5 +12,6 @@ void upload_part(http_call& x);
 /// Who has no token to send may have a ticket (file_links.hpp).
 void download_file(http_call& x);
 void download_avatar(http_call& x);
+void export_file(http_call& x);
 
 } // namespace parley::core

@@ -218,7 +218,7 @@ private:
       result.push_back(component("parameters", "ParleyAs"));
       result.push_back(component("parameters", "ParleyTenant"));
     }
-    if (x.who == caller::user_or_ticket)
+    if (x.gives_file())
       result.push_back(component("parameters", "Range"));
     return result;
   }
@@ -266,7 +266,7 @@ private:
         made["content"] = content;
     };
     auto types = answers(x);
-    if (x.who == caller::user_or_ticket) {
+    if (x.gives_file()) {
       auto file = bytes_content("application/octet-stream");
       file.update(bytes_content("*/*"));
       add(200, "The body is the file. Only pictures, videos and sounds keep their media type.",

@@ -47,6 +47,10 @@ struct route {
   std::string_view example = {};                  ///< A body, which a test sends to a node.
   size_t max_body_bytes = limits::web_body_bytes; ///< For a body in JSON.
 
+  bool gives_file() const noexcept {
+    return who == caller::user_or_ticket || gives == "*/*";
+  }
+
   /// Returns whether a repeat of the request gets the first answer.
   bool takes_idempotency_key() const noexcept {
     return member == "send" || member == "revise" || (member == "create_room" && !may_exist)
