@@ -112,8 +112,11 @@ void owned_files::on(const take_file& x) {
 
 /// Returns the tag under which the files of a request in this tenant count.
 uint64_t owned_files::scope_of(uint64_t tenant) const noexcept {
-  auto is_service = state_.account && state_.account->role == record::role::service;
-  return is_service && state_.tenant().empty() ? tenant : 0;
+  return is_service() && state_.tenant().empty() ? tenant : 0;
+}
+
+bool owned_files::is_service() const noexcept {
+  return state_.account && state_.account->role == record::role::service;
 }
 
 std::vector<query> owned_files::rows_of(file_id file, uint64_t tenant) const {
@@ -154,7 +157,8 @@ complaint owned_files::refusal_of(const file_ref& file, const rows& found) const
   if (file.size > rules_.file_bytes)
     return over(rules_.file_bytes, "bytes in a file");
   auto used = file_usage_in(found);
-  auto full = used.files >= limits::files_per_user || used.bytes + file.size > rules_.user_bytes;
+  auto full = (used.files >= limits::files_per_user && !is_service())
+              || used.bytes + file.size > rules_.user_bytes;
   return full ? ec::quota_exceeded : ec::none;
 }
 
@@ -238,11 +242,16 @@ void owned_files::on(const check_file& x) {
     note_unlisted(state_, x.asker, note);
     io_.commit(std::move(note), [] {});
   }
-  auto tenant = scope_of(x.tenant.value_or(0));
-  change_rows(rows_of(x.file.id(), tenant), [this, x](const rows& found) -> decision {
+  auto tenant = x.tenant.value_or(0);
+  auto is_outsider = tenant != 0 && state_.is_open() && state_.tenant().empty() && !is_service()
+                     && state_.format >= record::format_with_lifecycle;
+  auto read = rows_of(x.file.id(), is_outsider ? tenant : scope_of(tenant));
+  change_rows(std::move(read), [this, x, tenant, is_outsider](const rows& found) -> decision {
     auto kept = first<record::kept_file>(found, kept_row);
     auto known = x.tenant ? is_kept(x.file, found) : is_kept_anywhere(x.file, found);
     effect change;
+    if (known && is_outsider && found.results[own_claim_row].empty())
+      claim_for(tenant, x.file, found, change);
     if (known && kept->names == 0
         && state_.now.trusted() > kept->since + rules_.grace.count() / 2) {
       kept->since = state_.now.trusted();
@@ -250,6 +259,15 @@ void owned_files::on(const check_file& x) {
     }
     return {std::move(change), [this, x, known] { answer(x, known); }};
   });
+}
+
+/// The claim 0 stands for the upload, which counts for the user's own quota.
+void owned_files::claim_for(uint64_t tenant, const file_ref& file, const rows& found, effect& to) {
+  for (auto scope : {uint64_t{0}, tenant})
+    to.put(keys::file_claim(state_.id, file.id(), scope),
+           record::encode(record::file_usage{file.size, 1}));
+  auto used = file_usage_in(found);
+  put_usage(to, tenant, {used.bytes + file.size, used.files + 1, used.metered});
 }
 
 /// An account of no tenant may write in several tenants, so a bound key cannot name its files.
@@ -300,8 +318,10 @@ effect owned_files::renamed(const naming_change& x, const rows& found) const {
     file.names += now.named ? 1 : -1;
     file.since = state_.now.trusted();
   }
-  // A user who is deleted with the tenant names no file again, so no grace is needed.
-  auto user_goes = !state_.tenant().empty() && !x.files.empty() && x.files.front().forget;
+  // A user who is deleted with the tenant names no file again, so no grace is needed. An
+  // erasure still needs the row, to find the bytes.
+  auto user_goes = !state_.tenant().empty() && !x.files.empty() && x.files.front().forget
+                   && state_.account->erasure.requested == 0;
   for (auto& [id, file] : files)
     if (user_goes && file.names == 0)
       change.erase(keys::kept_file(state_.id, id));
@@ -351,27 +371,59 @@ owned_files::decision owned_files::released(const record::kept_file& x, uint64_t
   return {std::move(change), [] {}};
 }
 
+/// The first read finds the tenants in which the files count. A closed account gets no new claim.
 void owned_files::release_at_once(const std::vector<file_id>& files, release_taker with,
                                   std::function<void()> then) {
-  std::vector<query> queries{query::of_row(keys::file_usage(state_.id))};
-  for (auto file : files)
+  std::vector<query> queries;
+  for (auto file : files) {
     queries.push_back(query::of_row(keys::kept_file(state_.id, file)));
-  change_rows(std::move(queries),
-              [this, with = std::move(with), then = std::move(then)](const rows& found) {
-                decision result{{}, then};
-                auto used = first<record::file_usage>(found, 0).value_or(record::file_usage{});
-                std::vector<std::string> hashes;
-                for (size_t i = 1; i < found.results.size(); ++i)
-                  if (auto kept = first<record::kept_file>(found, i); kept && kept->names == 0) {
-                    used = without(used, kept->file);
-                    hashes.emplace_back(kept->file.hash_bytes());
-                    result.what.erase(keys::kept_file(state_.id, kept->file.id()));
-                  }
-                if (!hashes.empty())
-                  put_usage(result.what, 0, used);
-                with(std::move(hashes), result.what);
-                return result;
-              });
+    queries.push_back({keys::file_claims(state_.id, file)});
+  }
+  auto release_all = [this, queries, with = std::move(with),
+                      then = std::move(then)](const rows& before) {
+    std::set<uint64_t> tenants{0};
+    for (size_t i = 1; i < before.results.size(); i += 2)
+      for (auto& claim : before.results[i])
+        tenants.insert(tenant_of_claim(claim));
+    auto read = queries;
+    for (auto tenant : tenants)
+      read.push_back(query::of_row(keys::file_usage(state_.id, tenant)));
+    change_rows(std::move(read), [this, tenants, with, then](const rows& found) {
+      decision result{{}, then};
+      with(erase_unnamed(found, tenants, result.what), result.what);
+      return result;
+    });
+  };
+  files.empty() ? release_all({}) : io_.load(std::move(queries), std::move(release_all));
+}
+
+/// `found` has the row and the claims of each file, and then the usage in each of the tenants.
+/// Returns the hashes of the erased files.
+std::vector<std::string> owned_files::erase_unnamed(const rows& found,
+                                                    const std::set<uint64_t>& tenants, effect& to) {
+  auto of_files = found.results.size() - tenants.size();
+  std::map<uint64_t, record::file_usage> used;
+  for (auto at = of_files; auto tenant : tenants)
+    used[tenant] = first<record::file_usage>(found, at++).value_or(record::file_usage{});
+  std::vector<std::string> hashes;
+  for (size_t i = 0; i < of_files; i += 2) {
+    auto kept = first<record::kept_file>(found, i);
+    if (!kept || kept->names != 0)
+      continue;
+    hashes.emplace_back(kept->file.hash_bytes());
+    to.erase(keys::kept_file(state_.id, kept->file.id()));
+    if (found.results[i + 1].empty())
+      used[0] = without(used[0], kept->file);
+    for (auto& claim : found.results[i + 1]) {
+      to.erase(claim.key);
+      auto& in_tenant = used[tenant_of_claim(claim)];
+      in_tenant = without(in_tenant, kept->file);
+    }
+  }
+  if (state_.account && !hashes.empty())
+    for (auto tenant : tenants)
+      put_usage(to, tenant, used[tenant]);
+  return hashes;
 }
 
 bool owned_files::is_avatar(const file_ref& file) const {

@@ -23,6 +23,7 @@ namespace parley::core {
 /// A service of no tenant has its files, its uploads and its quota in each tenant separately. A
 /// claim is a row that records that it has a file in one tenant. A file without claims, or with the
 /// claim 0, was uploaded outside of tenants, and exists in all. The claims end with the file's row.
+/// An outsider's file gets a claim in each tenant in which it is sent, and so counts in its usage.
 ///
 /// A change reads the rows that it changes first, so one follows the other.
 class owned_files {
@@ -70,9 +71,13 @@ private:
   void admit(const asker& from, const std::string& tenant, const file_ref& file,
              std::function<void(bool)> then);
   uint64_t scope_of(uint64_t tenant) const noexcept;
+  bool is_service() const noexcept;
   std::vector<query> rows_of(file_id file, uint64_t tenant) const;
   effect added(const file_held& x, const rows& found);
   void put_usage(effect& to, uint64_t scope, record::file_usage used);
+  void claim_for(uint64_t tenant, const file_ref& file, const rows& found, effect& to);
+  std::vector<std::string> erase_unnamed(const rows& found, const std::set<uint64_t>& tenants,
+                                         effect& to);
   void release(file_id file, uint64_t tenant);
   decision released(const record::kept_file& x, uint64_t tenant, const rows& found);
   complaint refusal_of(const file_ref& file, const rows& found) const;

@@ -1,8 +1,13 @@
 #!/usr/bin/env python3
 """A tenant's usage equals what its backend has done, and quotas limit it."""
+import json
+import os
+import pathlib
+import subprocess
 import unittest
 
 from app_backend import ClusterApp
+from http_node import BIN
 from own_node import OwnNode
 from tenant_backend import ALL_SCOPES, Key, Tenants
 from webhook_receiver import wait_for
@@ -47,7 +52,7 @@ class Usage(OwnNode):
         shown = self.node.ctl("usage", north.tenant, "--month", "2041-01")
         self.assertEqual((shown["messages"], shown["stored_bytes"]), (4, january["stored_bytes"]))
         self.refused("malformed", self.key, f"GET tenants/{north.tenant}/usage?month=2041-13")
-        self.assertEqual(self.ask(self.key, "GET tenants/nobody/usage").status, 404)
+        self.refused("not_found", self.key, "GET tenants/nobody/usage")
 
     def test_stored_bytes_follow_messages_recalls_and_deletions(self):
         desk = self.tenant()
@@ -60,6 +65,18 @@ class Usage(OwnNode):
         self.assertIn(self.usage(desk)["stored_bytes"] - empty, range(8_000, 9_000))
         wait_for(lambda: self.ask(desk, f"DELETE conversations/{room}").status == 204)
         self.assertEqual((self.usage(desk)["stored_bytes"], self.usage(desk)["messages"]), (0, 3))
+
+    def test_an_outsiders_file_counts_once_in_each_tenant_where_it_is_sent(self):
+        desks, sam = (self.tenant(), self.tenant()), self.user_in(self.key)
+        self.does(sam.token, "POST files", b"never sent")
+        for desk in *desks, desks[0]:
+            room = self.room_in(desk, self.user_in(desk))
+            self.does(desk, f"POST rooms/{room}/outsiders", {"outsiders": [sam.id]})
+            self.send_file(sam.token, room, bytes(1000))
+        self.restart()
+        self.assertEqual([self.usage(x)["file_bytes"] for x in desks], [1000, 1000])
+        self.does(self.key, f"POST users/{sam.id}/erasure")
+        wait_for(lambda: [self.usage(x)["file_bytes"] for x in desks] == [0, 0])
 
     def test_the_busiest_and_the_most_failing_tenants_are_named(self):
         busy, failing = self.tenant(), self.tenant()
@@ -82,7 +99,7 @@ class Quotas(OwnNode):
         self.does(self.key, f"PUT tenants/{self.desk.tenant}", {})
 
     def test_a_tenant_must_exist(self):
-        self.assertEqual(self.ask(self.key, "PUT tenants/typo/quotas", {}).status, 404)
+        self.refused("not_found", self.key, "PUT tenants/typo/quotas", {})
 
     def limit(self, **quotas):
         """A restart drops all copies of the earlier quotas."""
@@ -102,16 +119,32 @@ class Quotas(OwnNode):
         self.limit()
         self.user_in(self.desk)
 
+    def test_an_import_stops_at_the_first_line_over_the_quota(self):
+        self.limit(max_users=3)
+        file = pathlib.Path(self.node.place.name, "users.jsonl")
+        file.write_text("".join(json.dumps({"type": "user", "user": f"id:{x}"}) + "\n"
+                                for x in range(40, 0, -1)))
+        done = subprocess.run(
+            [os.path.join(BIN, "parleyctl"), "import", file, "--tenant", self.desk.tenant,
+             "--connect", f"127.0.0.1:{self.node.port}", "--timeout", "60"], check=False,
+            env=os.environ | {"PARLEY_API_KEY": self.key}, capture_output=True, text=True)
+        self.assertRegex(done.stderr, r"line 4\b.*max_users")
+        self.assertEqual({x["id"] for x in self.all_of(self.desk, "users", "accounts")},
+                         {"40", "39", "38"})
+
     def test_file_bytes(self):
-        self.limit(max_file_bytes=2500)
+        self.limit(max_file_bytes=201_500)
         ada, bob = self.user_in(self.desk), self.user_in(self.desk)
-        self.does(ada.token, "POST files", b"a" * 1000)
+        self.does(ada.token, "POST files", b"a" * 200_000)
         self.does(self.desk, "POST files", b"b" * 1000)
         for token in bob.token, self.desk:
             self.assertIn("max_file_bytes",
                           self.refused("quota_exceeded", token, "POST files", b"c" * 501))
         self.does(ada.token, "POST files", b"d" * 500)
-        self.does(self.tenant(), "POST files", b"e" * 5000)
+        for again in b"a" * 200_000, b"d" * 500:
+            self.assertEqual(self.does(ada.token, "POST files", again)["size"], len(again))
+            self.refused("quota_exceeded", bob.token, "POST files", again)
+        self.does(self.tenant(), "POST files", b"e" * 300_000)
 
     def test_messages_per_minute(self):
         ada = self.user_in(self.desk)

@@ -119,6 +119,19 @@ BOOST_AUTO_TEST_CASE(a_file_too_large_or_too_many_bytes_are_refused_before_they_
   BOOST_TEST(files.size() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(only_a_service_may_have_more_than_100000_files) {
+  effect what;
+  what.put(keys::file_usage(ada), record::encode(record::file_usage{0, 100'000}));
+  BOOST_REQUIRE(disk.write({&what, 1}).ok());
+  BOOST_TEST(refusal_of(store(plan)) == ec::quota_exceeded);
+  what.put(keys::account(ada),
+           record::encode(record::account{"ada", record::role::service, {}, {}, 1}));
+  BOOST_REQUIRE(disk.write({&what, 1}).ok());
+  begin();
+  BOOST_TEST(refusal_of(store(plan)) == ec::none);
+  BOOST_TEST(used().files == 100'001u);
+}
+
 BOOST_AUTO_TEST_CASE(two_uploads_that_fit_only_alone_do_not_both_get_in) {
   auto one = plan;
   auto two = other;

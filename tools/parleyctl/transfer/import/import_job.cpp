@@ -9,6 +9,7 @@
 #include "tools/parleyctl/transfer/scope_check.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <cstdio>
 
 namespace parley::ctl::transfer {
@@ -40,22 +41,31 @@ wire::put_user request_for(std::string_view marked, const user_line& x, bool loc
   return result;
 }
 
+/// Concurrent requests could exceed a tenant's quota. So users are created one by one in the order
+/// of their lines, until an answer shows that there is none.
 void put_users(session_pool& pool, const import_plan& plan, bool is_end) {
   std::vector<const decltype(plan.users)::value_type*> all;
   for (auto& entry : plan.users)
     if (is_end ? is_locked_last(entry.second) : entry.second.fields != nullptr)
       all.push_back(&entry);
   shared_progress progress{is_end ? "locks" : "users", all.size()};
-  pool.for_each(all.size(), [&](node_session& node, size_t i) {
+  std::ranges::sort(all, {}, [](auto x) { return x->second.defined_at; });
+  std::atomic<bool> may_have_quota = !is_end;
+  auto put = [&](node_session& node, size_t i) {
     auto& [marked, user] = *all[i];
     try {
-      node.ask<wire::app_user>(request_for(marked, *user.fields, is_end || !is_locked_last(user)));
+      auto request = request_for(marked, *user.fields, is_end || !is_locked_last(user));
+      may_have_quota = node.ask<wire::app_user>(request).max_users != 0;
     } catch (const refused& why) {
       if (why.code != ec::name_taken) // A closed account stays closed.
         throw failure_at(user.defined_at, std::string{"the node refuses the user: "} + why.what());
     }
     progress.add();
-  });
+  };
+  size_t next = 0;
+  while (next < all.size() && may_have_quota)
+    put(pool.one(), next++);
+  pool.for_each(all.size() - next, [&](node_session& node, size_t i) { put(node, next + i); });
 }
 
 void put_conversations(session_pool& pool, const import_plan& plan) {
