@@ -1,5 +1,6 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/admin/shard_facts.hpp"
+#include "schema/admin/erasure_progress.hpp"
 #include "schema/limits/operators.hpp"
 
 #include <caf/send.hpp>
@@ -17,6 +18,8 @@ namespace parley {
 
 namespace {
 
+using erasure_stage = admin::erasure_progress::stage;
+
 /// Shards are not counted at one moment. A recall frees a file by an order in another shard, which
 /// the first count may have passed.
 constexpr unsigned empty_counts_needed = 2;
@@ -31,16 +34,8 @@ int64_t number_of_node(const fact& node) {
   return number == nullptr ? 0 : *number;
 }
 
-/// The worst of what the nodes say.
-std::string_view state_of(const facts& nodes) {
-  auto any = [&nodes](std::string_view state) {
-    return std::ranges::any_of(nodes, [state](const fact& x) { return is_in_state(x, state); });
-  };
-  if (any("failed"))
-    return "failed";
-  if (any("purging"))
-    return "hidden";
-  return any("evidence") ? "evidence" : "erased";
+bool is_any_in_state(const facts& nodes, std::string_view state) {
+  return std::ranges::any_of(nodes, [state](const fact& x) { return is_in_state(x, state); });
 }
 
 } // namespace
@@ -63,11 +58,11 @@ void admin_query_state::orders_counted(const admin::ask_erasure& x) {
     return refuse(refusal_);
   auto orders = std::get<int64_t>(sum_of(std::exchange(found_, {})).value);
   if (orders != 0)
-    return answer(facts{{"state", "hiding"}, {"orders", orders}});
+    return answer(admin::erasure_progress{erasure_stage::hiding, orders}.to_facts());
   if (++empty_counts_ < empty_counts_needed)
     return count_orders();
   if (x.purge == 0)
-    return answer(facts{{"state", "hidden"}});
+    return answer(admin::erasure_progress{erasure_stage::hidden}.to_facts());
   if (!dir_->controller)
     return purge_on({dir_->self}, {});
   ask_controller({});
@@ -96,15 +91,15 @@ void admin_query_state::show_purges() {
   facts away;
   for (auto node : away_)
     away.push_back({"node", node.value});
-  auto state = state_of(found_);
-  if (state != "hidden")
+  auto has_failed = is_any_in_state(found_, "failed");
+  auto state = is_any_in_state(found_, "purging")    ? erasure_stage::hidden
+               : is_any_in_state(found_, "evidence") ? erasure_stage::evidence
+                                                     : erasure_stage::erased;
+  if (has_failed || state != erasure_stage::hidden)
     audited_ = order_;
-  if (state == "failed")
+  if (has_failed)
     return refuse(ec::storage_failed, "a node could not purge its disk: see not-purged in its log");
-  fact::list up{found_.size()};
-  answer(facts{{"state", state},
-               {"nodes", up, std::move(found_)},
-               {"away", fact::list{away_.size()}, std::move(away)}});
+  answer(admin::erasure_progress{state, 0, std::move(found_), std::move(away)}.to_facts());
 }
 
 } // namespace parley

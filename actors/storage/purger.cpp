@@ -70,6 +70,8 @@ void purger_state::ask_leaders() {
 
 /// The last entry goes too: it may set a row twice, first with the erased text and then without.
 void purger_state::add(const rows& applied) {
+  if (applied.token == erasure_rounds::load_token)
+    return rounds.take(*dir, applied);
   if (applied.code != ec::none)
     return look_again();
   for (size_t i = 0; i < shard_count; ++i)
@@ -198,7 +200,7 @@ purger_actor::behavior_type purger(self_of<purger_actor, purger_state> self, dir
     [self](const outcome& x) { self->state.add(x); },
     [self](erasure_job& x) { self->state.rounds.take(*self->state.dir, std::move(x)); },
     [self](const frame& x) { self->state.rounds.take(*self->state.dir, x); },
-    [self](overdue) { self->state.rounds.ask(*self->state.dir); },
+    [self](overdue) { self->state.rounds.go_on(*self->state.dir); },
     [self](tick) { self->state.go_on(); },
   };
 }

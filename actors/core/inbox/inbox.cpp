@@ -401,7 +401,7 @@ void inbox::follow_tenant(const tenant_news& x) {
     disconnect(state_.devices_online(), is_deleted ? ec::revoked : ec::locked);
   auto ends = x.what.what == record::tenant_order::verb::end_user;
   if (ends && is_own) {
-    if (is_deleted)
+    if (is_deleted && !rare().erasure.is_releasing())
       end_.begin(x);
     return;
   }

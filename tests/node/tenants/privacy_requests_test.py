@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """A backend exports and erases one person."""
-import hashlib
 import json
+import pathlib
+import time
 import unittest
 import urllib.parse
 
@@ -54,6 +55,12 @@ class Export(OwnNode):
         self.does(ada.token, "POST reports", {"conversation": room, "reason": "spam",
                                               "text": "hers",
                                               "seqs": [self.send(bob.token, room, "rude")]})
+        self.does(ada.token, "POST reports", {"user": bob.name, "reason": "spam", "text": "of Bob"})
+        for seq in seqs[0], seqs[-1], self.send(bob.token, room, "also not about her"):
+            self.does(desk, f"PUT conversations/{room}/messages/{seq}/annotations/mood",
+                      {"data": {"of": seq}})
+        unsent = b"never sent" * 20_000
+        self.does(ada.token, "POST files", unsent)
         self.does(blocker.token, f"POST contacts/@{ada.name}/block")
         self.does(desk, f"PUT users/{ada.id}", {"locked": True})
 
@@ -69,8 +76,15 @@ class Export(OwnNode):
         self.assertLessEqual({"id": "ada", "display_name": "Ada L.", "locked": True}.items(),
                              data[0]["account"].items())
         self.assertEqual(data[0]["account"]["data"], {"plan": "gold"})
-        self.assertEqual([x["sha256"] for y in data for x in y.get("files", [])],
-                         [hashlib.sha256(b"her file").hexdigest()])
+        files = [f"export/files/{x['sha256']}" for y in data for x in y.get("files", [])]
+        self.assertCountEqual([self.does(desk, f"GET users/{ada.id}/{x}") for x in files],
+                              [b"her file", unsent])
+        self.refused("unknown_file", desk, f"GET users/{bob.id}/{files[0]}")
+        self.assertCountEqual([x["text"] for y in data for x in y.get("reports", [])],
+                              ["hers", "of Bob"])
+        self.assertEqual([x for y in data for x in y.get("annotations", [])],
+                         [{"conversation": room, "seq": x, "name": "mood", "data": {"of": x}}
+                          for x in (seqs[0], seqs[-1])])
         self.assertEqual([x["user"] for y in data for x in y.get("contacts", [])], [bob.name])
         self.assertLess({room, left},
                         {x["conversation"]["id"] for x in data if "conversation" in x})
@@ -83,15 +97,37 @@ class Export(OwnNode):
     def test_it_obeys_tenants_and_scopes(self):
         desk = self.tenant()
         ada = self.user_in(desk)
-        for route in f"GET users/@{ada.name}/export", f"POST users/@{ada.name}/erasure":
+        file = self.does(ada.token, "POST files", b"hers")["sha256"]
+        for route in (f"GET users/@{ada.name}/export", f"POST users/@{ada.name}/erasure",
+                      f"GET users/@{ada.name}/export/files/{file}"):
             self.refused("unknown_user", self.tenant(), route)
             self.refused("forbidden", Key(add_key(self.node, "read")).at(desk.tenant), route)
             self.refused("forbidden", ada.token, route)
         self.refused("malformed", desk, f"GET users/{ada.id}/export?page=00")
-        self.assertEqual(self.ask(desk, f"GET users/{ada.id}/erasure").status, 404)
+        self.refused("not_found", desk, f"GET users/{ada.id}/erasure")
+
+    def test_the_audit_line_is_in_its_file_before_the_answer(self):
+        ada, log = self.user_in(self.key), pathlib.Path(self.node.place.name, "data", "audit.log")
+        backend = self.stream(self.key, "quiet_login")
+        for count in range(1, 31):
+            for event, ask in (("export-user", lambda: backend.ask("export_user", name=ada.name)),
+                               ("admin-kick", lambda: self.node.order(ada.name, "kick", {}))):
+                began = time.monotonic()
+                ask()
+                if time.monotonic() - began < 1:  # An answer waits no longer for a stalled log.
+                    self.assertEqual(log.read_text().count(f"event={event} "), count)
 
 
 class Erasure(OwnNode):
+    def result(self, key, user):
+        done = wait_for(lambda: (x := self.does(key, f"GET users/{user.id}/erasure"))["state"]
+                        != "pending" and x)
+        return done["state"], *done.get("retained_by", [])
+
+    def erase(self, key, user):
+        self.assertEqual(self.does(key, f"POST users/{user.id}/erasure")["state"], "pending")
+        return self.result(key, user)
+
     def test_it_survives_a_kill_and_says_when_the_bytes_are_gone(self):
         desk, word = self.tenant(), random_word()
         ada, bob, room = person_with(self, desk, word)
@@ -116,22 +152,42 @@ class Erasure(OwnNode):
         self.assertEqual(self.does(self.key, f"GET tenants/{desk.tenant}/usage")["users"], 1)
         self.restart()
 
-    def test_a_repeat_purges_the_evidence_of_a_deleted_case(self):
+    def test_evidence_and_events_are_retained_until_they_are_gone_and_it_is_repeated(self):
+        desk, word = self.tenant(), random_word()
+        ada, bob, room = person_with(self, desk, word)
+        eve = self.user_in(desk)
+        self.does(desk, f"POST rooms/{room}/members", {"members": [eve.name]})
+        self.send(ada.token, room, word)
+        self.does(eve.token, "POST reports", {"conversation": room, "reason": "spam",
+                                              "seqs": [self.send(bob.token, room, "rude")]})
+        feed = self.operate("POST webhooks", {"pull": True, "events": ["user.deleted"]})["id"]
+        self.assertEqual(self.erase(desk, ada), ("retained", "evidence", "events"))
+        self.assertTrue(files_with(self.node, word))
+        self.assertEqual(self.erase(desk, self.user_in(desk)), ("retained", "events"))
+
+        case, = self.operate("GET reports")["cases"]
+        self.operate(f"POST reports/{case['case']}/keep", {"until": 0})
+        self.node.ctl("webhook", "remove", str(feed), "--yes")
+        wait_for(lambda: self.erase(desk, ada) == ("erased",))
+        self.assertEqual(files_with(self.node, word), [])
+
+    def test_it_outlives_the_tenant(self):
         desk, word = self.tenant(), random_word()
         ada, bob, room = person_with(self, desk, word)
         self.does(bob.token, "POST reports", {"conversation": room, "reason": "spam",
                                               "seqs": [self.send(ada.token, room, word)]})
-
-        def erase():
-            route = f"users/{ada.id}/erasure"
-            self.assertEqual(self.does(desk, f"POST {route}")["state"], "pending")
-            wait_for(lambda: self.does(desk, f"GET {route}")["state"] == "erased")
-        erase()
-        self.assertTrue(files_with(self.node, word))
-        case, = self.operate("GET reports")["cases"]
-        self.operate(f"POST reports/{case['case']}/keep", {"until": 0})
-        erase()
+        self.does(desk, f"POST users/{ada.id}/erasure")
+        self.does(self.key, f"DELETE tenants/{desk.tenant}")
+        self.wait_until_deleted(desk.tenant)
+        self.assertIn("0", self.restart())
+        self.result(desk, ada)
+        self.assertEqual(self.erase(desk, ada), ("erased",))
         self.assertEqual(files_with(self.node, word), [])
+        self.refused("unknown_user", desk, f"GET users/{bob.id}/erasure")
+        self.refused("unknown_user", self.tenant(), f"GET users/@{ada.name}/erasure")
+        self.assertEqual(self.ask(self.key, f"GET tenants/{desk.tenant}").status, 404)
+        self.user_in(desk, word)
+        self.refused("not_found", desk, f"GET users/{ada.id}/erasure")
 
 
 class ErasureInACluster(Tenants, ClusterApp):
@@ -147,6 +203,9 @@ class ErasureInACluster(Tenants, ClusterApp):
         wait_for(lambda: self.texts(bob.token, room) == ["stays"])
         wait_for(lambda: not [x for x in files_with(self.node, word) if not x.startswith("files")])
         self.assertEqual(self.does(desk, f"GET {route}")["state"], "pending")
+        later = random_word()
+        self.does(desk, f"POST users/{self.user_in(desk, display_name=later).id}/erasure")
+        wait_for(lambda: not any(files_with(x, later) for x in self.nodes[:2]))
         away.start()
         wait_for(lambda: self.does(desk, f"GET {route}")["state"] == "erased")
         self.assertEqual([files_with(x, word) for x in self.nodes], [[], [], []])

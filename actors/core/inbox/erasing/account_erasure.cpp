@@ -3,40 +3,86 @@
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "schema/limits/operators.hpp"
+#include "schema/tenants.hpp"
 
 #include <utility>
 
 namespace parley::core {
 
-wire::erasure account_erasure::shown() const {
-  auto& x = state_.account->erasure;
-  return {x.finished != 0 ? wire::erasure_state::erased : wire::erasure_state::pending, x.requested,
-          x.finished};
+void account_erasure::when_known(std::function<void()> then) {
+  if (state_.account || has_read_receipt_)
+    return then();
+  io_.load({query::of_row(keys::erasure_receipt(state_.id))},
+           [this, then = std::move(then)](const rows& found) {
+             if (!std::exchange(has_read_receipt_, true))
+               for (auto& x : found.results[0])
+                 receipt_ = record::decode<record::erasure>(x.value.bytes()).value_or(receipt_);
+             then();
+           });
+}
+
+record::erasure& account_erasure::progress() {
+  return state_.account ? state_.account->erasure : receipt_;
+}
+
+bool account_erasure::is_pending() {
+  return progress().requested != 0 && progress().finished == 0;
+}
+
+/// The inbox has already compared the tenant of an account.
+bool account_erasure::exists_for(const origin& asker) const {
+  return state_.account || (receipt_.requested != 0 && receipt_.tenant == tenant_tag(asker.tenant));
+}
+
+void account_erasure::put_progress(effect& to) {
+  if (state_.account)
+    to.put(keys::account(state_.id), record::encode(*state_.account));
+  else
+    to.put(keys::erasure_receipt(state_.id), record::encode(receipt_));
+}
+
+wire::erasure account_erasure::shown() {
+  using enum wire::erasure_state;
+  auto& x = progress();
+  if (x.finished == 0)
+    return {pending, x.requested};
+  wire::erasure result{x.retained != 0 ? retained : erased, x.requested, x.finished};
+  if ((x.retained & record::erasure::in_evidence) != 0)
+    result.retained_by.emplace_back("evidence");
+  if ((x.retained & record::erasure::in_events) != 0)
+    result.retained_by.emplace_back("events");
+  return result;
 }
 
 void account_erasure::decide(const waiting_request& x, const wire::erase_account&) {
-  if (!state_.account)
+  when_known([this, x] { request(x); });
+}
+
+void account_erasure::request(const waiting_request& x) {
+  if (!exists_for(*x.from))
     return io_.refuse(x, ec::unknown_user);
-  if (state_.account->role == record::role::service)
+  if (state_.account && state_.account->role == record::role::service)
     return io_.refuse(
       x, forbidden("this is the account of a service", "an operator can close it with parleyctl"));
-  auto& erasure = state_.account->erasure;
-  if (erasure.requested != 0 && erasure.finished == 0)
+  if (is_pending())
     return io_.answer_from_memory(x, shown());
-  erasure.requested = state_.now.wall;
-  erasure.finished = 0; // A repeat purges what was still needed then, such as evidence.
+  progress().requested = state_.now.wall;
+  progress().finished = 0; // A repeat purges what was retained.
   if (state_.is_open())
-    closing_.close([this, &x](effect change) { begin(x, std::move(change)); });
-  else
-    begin(x, state_.account_row());
+    return closing_.close([this, &x](effect change) { begin(x, std::move(change)); });
+  effect change;
+  put_progress(change);
+  begin(x, std::move(change));
 }
 
 void account_erasure::decide(const waiting_request& x, const wire::get_erasure&) {
-  if (!state_.account)
-    return io_.refuse(x, ec::unknown_user);
-  if (state_.account->erasure.requested == 0)
-    return io_.refuse(x, {ec::no_request, "nobody has asked to erase this user"});
-  io_.answer_from_memory(x, shown());
+  when_known([this, x] {
+    if (!exists_for(*x.from))
+      return io_.refuse(x, ec::unknown_user);
+    if (progress().requested == 0)
+      return io_.refuse(x, {ec::not_found, "nobody has asked to erase this user"});
+    io_.answer_from_memory(x, shown());
+  });
 }
 
 /// Any shard may once have had a copy of the user's name, so all are marked for the purge.
@@ -59,24 +105,22 @@ void account_erasure::begin(const waiting_request& x, effect change) {
 }
 
 void account_erasure::take(const tenant_news& x) {
-  if (is_releasing_)
-    return;
-  auto is_purged = x.what.what == record::tenant_order::verb::account_purged && state_.account
-                   && state_.account->erasure.finished == 0
-                   && state_.account->erasure.requested != 0
-                   && state_.account->erasure.step == x.what.number;
-  if (!is_purged)
-    return go_on(x.confirms);
-  is_releasing_ = true;
-  auto shard = shard_of(state_.id);
-  find_files(x.confirms, {keys::kept_files(shard, 0).from, keys::kept_files(shard, UINT8_MAX).to},
-             {});
+  when_known([this, x] {
+    if (is_releasing_)
+      return;
+    if (x.what.what != record::tenant_order::verb::account_purged || !is_pending()
+        || progress().step != x.what.number)
+      return go_on(x.confirms);
+    is_releasing_ = true;
+    progress().retained = x.what.retained;
+    auto shard = shard_of(state_.id);
+    find_files(x.confirms, {keys::kept_files(shard, 0).from, keys::kept_files(shard, UINT8_MAX).to},
+               {});
+  });
 }
 
-/// An account that was deleted with its tenant has nothing to wait for.
 void account_erasure::go_on(const outbox_confirmed& reminder) {
-  auto now = state_.account ? state_.account->erasure : record::erasure{};
-  io_.commit({}, [this, reminder, now] {
+  io_.commit({}, [this, reminder, now = progress()] {
     if (now.requested == 0 || now.finished != 0)
       state_.out->tell_relay(shard_of(reminder.conversation), reminder);
     else
@@ -105,14 +149,16 @@ void account_erasure::find_files(const outbox_confirmed& reminder, const key_ran
 
 void account_erasure::release(const outbox_confirmed& reminder, const std::vector<file_id>& files) {
   auto note = [this, is_last = files.empty()](std::vector<std::string> hashes, effect& change) {
-    auto& now = state_.account->erasure;
+    if (!is_pending()) // The tenant and the user were created again meanwhile.
+      return;
+    auto& now = progress();
     ++now.step;
     now.files = std::move(hashes);
     if (is_last)
       now.finished = state_.now.wall;
     else
       state_.mark_for_purge(change);
-    change.put(keys::account(state_.id), record::encode(*state_.account));
+    put_progress(change);
   };
   files_.release_at_once(files, note, [this, reminder] {
     is_releasing_ = false;

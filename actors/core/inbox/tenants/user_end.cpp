@@ -57,6 +57,11 @@ void user_end::erase_account(const outbox_confirmed& confirms) {
   if (pushes_.timer() != 0)
     change.erase(keys::timer(state_.id, pushes_.timer()));
   change.erase(keys::tenant_entry(tenant_owner(account.tenant), keys::entry_kind::user, state_.id));
+  auto receipt = account.erasure;
+  receipt.tenant = tenant_tag(account.tenant);
+  if (state_.format >= record::format_with_lifecycle)
+    change.put(keys::erasure_receipt(state_.id),
+               receipt.requested != 0 ? record::encode(receipt) : frame{});
   change.erase(keys::account(state_.id));
   state_.mark_for_purge(change);
   io_.commit(std::move(change), [this, confirms] {

@@ -8,9 +8,9 @@
 
 namespace parley::core {
 
-/// Deletes an account with its tenant, after all of the tenant's conversations. Nothing is left, so
-/// that its id can be used again. The order comes again until the last step is durable. Meanwhile
-/// the inbox does nothing else.
+/// Deletes an account with its tenant, after all of the tenant's conversations, so that its id can
+/// be used again. Only the receipt of an erasure is left. The order comes again until the last step
+/// is durable. Meanwhile the inbox does nothing else.
 class user_end {
 public:
   user_end(inbox_state& state, inbox_io& io, pushes& push) : state_(state), io_(io), pushes_(push) {
