@@ -191,6 +191,8 @@ BOOST_AUTO_TEST_CASE(an_ack_of_what_was_never_sent_moves_nothing) {
   bob.push<wire::message>();
   bob.ack(ada.with("bob"), 2);
   BOOST_TEST(bob.push<wire::error>()->code == ec::bad_ack);
+  bob.ack({1, 2}, 1);
+  BOOST_TEST(bob.push<wire::error>()->code == ec::bad_ack);
   bob.reconnect(node);
   BOOST_TEST(bob.message()->seq == 1u);
   ada.text_stored("bob", "2");

@@ -261,7 +261,7 @@ void delivery::decide(const waiting_request& x, const wire::ack& body) {
 bool delivery::acknowledge(online_device& to, const wire::cursor& at) {
   auto found = state_.list.find(at.conversation);
   if (found == state_.list.end())
-    return true; // It may have been deleted since the push.
+    return to.may_have_got(at.conversation);
   auto& known = found->second;
   auto& p = progress_of(to, at.conversation, known);
   if (at.seq > std::max(p.sent, p.pushed)

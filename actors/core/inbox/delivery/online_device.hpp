@@ -4,6 +4,7 @@
 #include "actors/core/inbox/delivery/device_window.hpp"
 #include "actors/core/mail/actions.hpp"
 
+#include <algorithm>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -47,9 +48,19 @@ struct online_device {
   std::vector<user_id> watched; ///< Users of whom it wants to be told.
   time_us away_since = 0;       ///< When it was used before this login.
   uint64_t login_request = 0;
-  std::string token;                ///< For the answer to a login by password.
-  uint64_t seeded_at = 0;           ///< As in record::device.
-  std::vector<wire::cursor> resume; ///< Sorted. It is kept until its conversations are active.
+  std::string token;                    ///< For the answer to a login by password.
+  uint64_t seeded_at = 0;               ///< As in record::device.
+  std::vector<wire::cursor> resume;     ///< Sorted. It is kept until its conversations are active.
+  std::vector<conversation_id> removed; ///< These have left the list since the login.
+
+  /// From so many on, any conversation counts as removed.
+  static constexpr size_t max_removed = 256;
+
+  /// Returns true if the device may have got messages of this unlisted conversation.
+  bool may_have_got(conversation_id unlisted) const {
+    return taken_back || removed.size() >= max_removed
+           || std::ranges::count(removed, unlisted) != 0;
+  }
 
   /// Whether it is known how far it is.
   bool is_ready() const noexcept {

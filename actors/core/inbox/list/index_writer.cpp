@@ -155,6 +155,9 @@ void index_writer::put_removal(conversation_id id, list_entry& x, effect& to) {
     to.erase(keys::cursor(state_.id, device.id, id));
   state_.places.discount(x.box);
   note_removal(state_, id, to);
+  for (auto& online : state_.devices)
+    if (!online.may_have_got(id))
+      online.removed.push_back(id);
   drop(id);
 }
 
