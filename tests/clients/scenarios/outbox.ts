@@ -267,6 +267,29 @@ export const outbox: Scenario[] = [{
     await ada.shows(to, "edited", "theirs", "plan.txt", "text");
   },
 }, {
+  rule: "O6", claim: "a retry does not undo a newer edit or vote", needs: "outbox",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    const to = await chatOfTwo(stage);
+    const { seq } = await bob.http<Said>("POST", `conversations/${to}/messages`,
+      { text: "tea?", poll: { options: ["yes", "no"] } });
+    await ada.shows(to, "own", "theirs", "tea?");
+    await ada.goOffline();
+    await ada.enqueue("edit", { to, seq: 1, text: "older" });
+    await ada.enqueue("vote", { to, seq, options: [0] });
+    await ada.enqueue("vote", { to, seq, options: [1] }); // It is queued before the refusal, and the edit after it.
+    await ada.reopen();
+    for (const kind of ["> revise", "> vote"] as const)
+      proxy.takeNext(kind, frame => frame.answer("error", refusal("muted")));
+    proxy.down = false;
+    await ada.send(bob, "between");
+    await ada.call("edit", { to, seq: 1, text: "newer" });
+    await ada.call("retry", { to });
+    await ada.send(bob, "last");
+    assert.deepEqual([proxy.frames("> revise").at(-1)?.value.text, proxy.frames("> vote").at(-1)?.value.options],
+      ["newer", [1]]);
+  },
+}, {
   rule: "O7", claim: "a message, an edit and a reaction that have waited leave later messages unread", needs: "outbox",
   async run(stage) {
     const { ada, proxy, bob } = stage;

@@ -99,6 +99,12 @@ class Entry {
   bool get isRefused => unsent.refusal != null;
   String get row => RowKeys.outbox + '$key'.padLeft(16, '0');
 
+  /// Of two entries with the same subject, the newer one replaces the older. A message has none.
+  Record? get subject {
+    final x = unsent.fields;
+    return unsent.request == 'send' ? null : (conversation, x['target'] ?? x['seq'], x['reaction'] ?? x['change']);
+  }
+
   List<FileInput> get attachments => SendMessageBody.fromJson(unsent.fields).attachments ?? [];
 
   set attachments(List<FileInput> files) => change({

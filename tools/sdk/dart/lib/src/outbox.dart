@@ -84,6 +84,7 @@ class Outbox {
     final outcome = _outcomes[key] = Outcome<T>(() => _tasks.spawn(() => discard(key)));
     _session.changed.fire();
     if (files.isNotEmpty) await _copy(entry, files);
+    _dropSuperseded(entry);
     _save(entry);
     _pump();
     await _rows.commit();
@@ -327,8 +328,18 @@ class Outbox {
     if (error.code == ErrorCode.unchanged) onUnchanged(entry);
     if (outcome?.isAwaited == true || error.code == ErrorCode.unchanged) return _remove(entry);
     entry.change({'refusal': ErrorInfo(code: error.code, text: error.text, retryable: error.isRetryable)});
+    _dropSuperseded(entry);
     _save(entry..isFolded = false);
     _session.changed.fire();
+  }
+
+  /// A retry of a refused revision or vote would undo a newer one.
+  void _dropSuperseded(Entry like) {
+    final subject = like.subject;
+    if (subject == null) return;
+    final same = entriesOf(like.conversation).where((x) => x.subject == subject).toList()
+      ..sort((a, b) => b.key - a.key);
+    same.skip(1).where((x) => x.isRefused && x.unsent.refusal?.code != _restored.code).forEach(_remove);
   }
 
   void _save(Entry entry) {

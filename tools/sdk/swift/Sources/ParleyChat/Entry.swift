@@ -76,6 +76,15 @@ final class Entry: Codable {
     var isRefused: Bool { unsent.refusal != nil }
     var row: String { Key.outbox + String(key) }
 
+    /// Of two entries with the same subject, the newer one replaces the older. A message has none.
+    var subject: String? {
+        if unsent.request == "send" { return nil }
+        let seq = Int(json: unsent.fields[vote == nil ? "target" : "seq"])
+        let reaction: String? = unsent.fields.field("reaction")
+        let change: String? = unsent.fields.field("change")
+        return "\(conversation) \(seq) \(reaction ?? change ?? "")"
+    }
+
     var attachments: [FileInput] {
         get { unsent.fields.field("attachments") }
         set { unsent.fields["attachments"] = newValue.json }

@@ -43,6 +43,7 @@ final class Outbox: Listener {
         (entry.outcome, entry.unseenFrom) = (promise, unseenFrom)
         entries.append(entry)
         if !files.isEmpty { try await copy(entry, files) }
+        dropSuperseded(like: entry)
         save(entry)
         pump()
         try await rows.commitEvenIfCancelled()
@@ -298,7 +299,15 @@ final class Outbox: Listener {
         }
         entry.isFolded = false
         entry.unsent.refusal = Refusal(json: ["code": error.code, "text": error.text, "retryable": error.isRetryable])
+        dropSuperseded(like: entry)
         save(entry)
+    }
+
+    /// A retry of a refused revision or vote would undo a newer one.
+    private func dropSuperseded(like entry: Entry) {
+        guard let subject = entry.subject else { return }
+        let same = entries(of: entry.conversation).filter { $0.subject == subject }.sorted { $0.key < $1.key }
+        for older in same.dropLast() where older.isRefused && older.unsent.refusal?.code != .restored { remove(older) }
     }
 
     private func save(_ entry: Entry) {

@@ -78,6 +78,12 @@ internal class Entry(
     val isPlain get() = isPlain(unsent.request, unsent.fields)
     val row get() = OUTBOX + "$key".padStart(16, '0')
 
+    /** Of two entries with the same subject, the newer one replaces the older. A message has none. */
+    val subject
+        get() = unsent.fields.takeIf { unsent.request != "send" }?.run {
+            listOf(conversation, get("target") ?: get("seq"), get("reaction") ?: get("change"))
+        }
+
     var attachments: List<FileInput>
         get() = (unsent.fields["attachments"] as? JsonArray).orEmpty()
             .map { parleyJson.decodeFromJsonElement(FileInput.serializer(), it) }

@@ -70,6 +70,7 @@ internal class Outbox(
         entries[entry.key] = entry
         outcomes[entry.key] = outcome
         if (files.isNotEmpty()) copy(entry, files)
+        dropSuperseded(entry)
         save(entry)
         publish()
         pump()
@@ -329,8 +330,16 @@ internal class Outbox(
         outcome?.result?.completeExceptionally(error)
         entry.isFolded = false
         entry.unsent = entry.unsent.copy(refusal = Error(error.code, error.text, error.isRetryable))
+        dropSuperseded(entry)
         save(entry)
         publish()
+    }
+
+    /** A retry of a refused revision or vote would undo a newer one. */
+    private fun dropSuperseded(like: Entry) {
+        val subject = like.subject ?: return
+        val older = entriesOf(like.conversation).filter { it.subject == subject }.sortedBy { it.key }.dropLast(1)
+        older.filter { (it.unsent.refusal?.code ?: RESTORED) != RESTORED }.forEach(::remove)
     }
 
     private fun save(entry: Entry) {
