@@ -39,11 +39,12 @@ async function arrive() {
     room: undefined as string | undefined,
     posts: [] as unknown[],
     tokens: 0,
+    key: id,
     /** Answers a POST in place of `create`. */
     onPost: undefined as ((route: Route) => unknown) | undefined,
     async create(route: Route, members = [`id:${id}`, "sam"]) {
       await backend("PUT", `users/id:${id}`, { display_name: "Guest", confined: true });
-      app.room = (await backend<{ room: string }>("PUT", `rooms/key:${id}`, { title: "Support", members })).room;
+      app.room = (await backend<{ room: string }>("PUT", `rooms/key:${app.key}`, { title: "Support", members })).room;
       await route.fulfill({ json: { conversation: app.room } });
     },
   };
@@ -120,6 +121,20 @@ suite("a visitor", () => Promise.all([browser.close(), node.remove()]), () => {
     await page.reload();
     await page.getByText("How can we help?").waitFor();
     assert.deepEqual([await box(page).inputValue(), app.posts.length], ["", 1]);
+  });
+
+  test("does not see who created the room, and can open a new ticket once it is deleted", async () => {
+    const { app, page, stored } = await arrive();
+    await write(page, "first");
+    await shows(page, "first");
+    assert.equal(await page.getByText("created").count(), 0);
+    await backend("DELETE", `conversations/${app.room}`);
+    await page.getByText("How can we help?").waitFor();
+    assert.equal(await box(page).inputValue(), "");
+    app.key += "-next";
+    await write(page, "second");
+    await shows(page, "second");
+    assert.deepEqual(await stored(), ["second"]);
   });
 
   test("keeps the text when the app fails or the node refuses it, and sends it on request", async () => {

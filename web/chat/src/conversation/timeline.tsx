@@ -11,6 +11,7 @@ import { Button, Empty } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { moveFocus, onEscape } from "../ui/keyboard.js";
 import { attempt } from "../ui/overlays.js";
+import { useSurface } from "../ui/surface.js";
 import { GrowingRows } from "./growing.js";
 import { MentionButton } from "./mention_button.js";
 import { usePosition, type Contents } from "./position.js";
@@ -32,7 +33,8 @@ const hasOnlyEvents = ({ view, messages }: Contents) =>
 export function Timeline({ room, begin, changes = [], ...contents }: Props) {
   const { chat, people } = useSession();
   const { conversation } = room;
-  const { messages } = contents;
+  const { isForVisitor } = useSurface();
+  const messages = contents.messages.filter(item => !isForVisitor || item.type !== "event" || item.seq > 1);
   const { box, moving, atEnd, marked, readBefore, hasSkipped, go, onScroll } = usePosition(conversation, contents);
   const firstUnread = messages
     .find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);

@@ -64,7 +64,7 @@ function useTagged(chat: Chat | undefined, attribute: string | null): ChatList |
 export function Root({ surface, bubble, chat, failure, retry, secret, secretFailed }: Props) {
   useRedraw();
   const hasEnded = chat?.state.code === "logged_out";
-  const session = chat && !hasEnded ? sessionOf(chat) : undefined;
+  const session = chat && !hasEnded && !surface.welcome ? sessionOf(chat) : undefined;
   surface.tagged = useTagged(session?.chat, surface.host!.getAttribute("tags"));
   const content = (
     <div class="surface" lang={locale()} dir={direction()} onClick={event => followLink(event, surface)}>

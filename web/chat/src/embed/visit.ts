@@ -23,11 +23,11 @@ export function visit(surface: Surface, logIn: LogIn, outcomes: Outcomes, ended:
 
 /** Asks the app for the visitor's conversation. Without one it shows the welcome, until a first message is stored. */
 class Visit {
-  readonly #first: FirstMessage;
+  #first: FirstMessage;
   #isSending = false;
   /** Of the last attempt to send. */
   #failure: unknown;
-  readonly #host: Element;
+  readonly #host: Element & { chat?: Chat };
   readonly #route: string;
   #close: (() => void) | undefined;
 
@@ -36,8 +36,9 @@ class Visit {
     this.#host = surface.host!;
     this.#route = this.#host.getAttribute("visitor-url")!;
     this.#first = new FirstMessage(this.#route);
+    surface.onMissing = id => this.#greetIfDeleted(id);
     ended.addEventListener("abort", () => {
-      surface.welcome = undefined;
+      surface.welcome = surface.onMissing = undefined;
       this.#disconnect();
     });
   }
@@ -52,11 +53,25 @@ class Visit {
       this.#close = this.logIn(this.outcomes);
       return;
     }
+    this.#greet();
+    if (isSubmitted)
+      await this.#send();
+  }
+
+  #greet(): void {
     this.surface.welcome = () => h(Welcome,
       { first: this.#first, isSending: this.#isSending, failure: this.#failure, send: () => void this.#send() });
     redraw();
-    if (isSubmitted)
-      await this.#send();
+  }
+
+  /** A new room may not have reached the list yet, so only the node's answer counts. */
+  #greetIfDeleted(conversation: string): void {
+    this.#host.chat?.request("history", { conversation, limit: 1 }).catch(({ code }: { code?: string }) => {
+      if (code !== "unknown_conversation" || this.ended.aborted || this.surface.welcome)
+        return;
+      this.#first = new FirstMessage(this.#route);
+      this.#greet();
+    });
   }
 
   async #send(): Promise<void> {
@@ -83,6 +98,7 @@ class Visit {
     if (!target)
       throw new Error(`visitor-url ${this.#route} answered a POST without { conversation }`);
     this.ended.throwIfAborted();
+    this.#disconnect(); // The next ticket may have another guest.
     const chat = await new Promise<Chat>((opened, failed) => this.#close = this.logIn({ opened, failed }));
     if (!await chat.settled())
       throw Object.assign(new Error(chat.state.text), { code: chat.state.code });

@@ -1,5 +1,5 @@
 import { h, type ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Conversation } from "../client.js";
 import { ConversationPane } from "../conversation/pane.js";
@@ -52,6 +52,9 @@ function OpenChat({ conversation }: { conversation: Conversation }) {
     return list.loaded;
   }, [list.loaded, online]);
   const [openedAt] = useState(Date.now);
+  const { onMissing } = useSurface();
+  const isMissing = searched && online && !conversation.info && !conversation.peer;
+  useLayoutEffect(() => void (isMissing && onMissing?.(conversation.id)), [isMissing]);
   if (conversation.info ?? (conversation.peer && list.loaded))
     return <ConversationPane key={Math.trunc((Date.now() - openedAt) / reopenMs)} conversation={conversation} />;
   const text = t(online ? "noSuchChat" : "error_offline");

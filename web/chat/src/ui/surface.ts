@@ -31,6 +31,8 @@ export class Surface {
   closedAsUnread: Conversation | undefined;
   /** Stands in place of the chat until a visitor has written. */
   welcome: (() => ComponentChild) | undefined;
+  /** Is called when the list lacks the open conversation. */
+  declare onMissing?: (id: string) => void;
   /** The chats that have the element's tags, if it has any. */
   tagged: ChatList | undefined;
   #hasUser = false;
