@@ -271,6 +271,14 @@ class Users(App):
             said = self.ask(f"{name}~{said.json['token']}", "GET me")
         self.assertEqual(said.json.get("code"), "locked")
 
+    def test_a_filter_by_title_ignores_derived_names(self) -> None:
+        ada, bob = self.user(), self.user()
+        self.send(ada.token, f"@{bob.name}", "hello")
+        room = self.room_of(ada, bob, title="Lunch")
+        wait_for(lambda: len(self.listed(ada.token)) == 2)
+        found = self.does(ada.token, "GET conversations?title=u")["conversations"]
+        self.assertEqual([x["conversation"] for x in found], [room])
+
     def test_the_locks_of_backend_and_operator_are_separate(self) -> None:
         ada = self.user()
         self.assertEqual(self.node.order(ada.name, "lock").status, 204)

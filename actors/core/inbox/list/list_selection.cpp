@@ -1,6 +1,7 @@
 #include "actors/core/inbox/list/list_selection.hpp"
 
 #include "actors/core/inbox/list/list_layout.hpp"
+#include "schema/app_ids.hpp"
 #include "schema/words/search_terms.hpp"
 
 #include <algorithm>
@@ -71,7 +72,12 @@ private:
     auto has_tag = [&x](auto& tag) { return std::ranges::count(x.box.tags, tag) != 0; };
     return x.box.tenant == what_.tenant && accepts(list_layout::group_of(x))
            && std::ranges::all_of(what_.tags, has_tag)
-           && (what_.title.empty() || has_words(x.box.title));
+           && (what_.title.empty() || (shows_title(x.box) && has_words(x.box.title)));
+  }
+
+  /// The title of a direct chat is the other user's name, and nobody sees a derived one.
+  static bool shows_title(const record::mailbox& x) {
+    return x.kind != wire::conversation_kind::direct || !is_derived_name(x.title);
   }
 
   /// A filter without a word, such as an emoji, must stand in the title as it is.
