@@ -267,7 +267,9 @@ std::vector<std::string> terms_of(std::string_view text, size_t most, bool prefi
     return result;
   for (auto& x : runs) {
     std::ranges::for_each(prefix_terms(x), add);
-    if (!x.unspaced) // Earlier releases stored this one, which an erasure must find.
+    // Earlier releases kept Hebrew and Arabic marks in this term, and an erasure must find it.
+    constexpr char32_t first_hebrew = 0x590;
+    if (!x.unspaced && std::ranges::max(x.letters) >= first_hebrew)
       std::ranges::for_each(prefix_terms(x, without_accents), add);
   }
   return result;
