@@ -3,6 +3,7 @@
 import collections
 import pathlib
 import re
+import socket
 import tempfile
 import unittest
 
@@ -46,6 +47,15 @@ class HttpFigures(Requests):
         self.assertRegex(line, "route=sendMessage status=404 code=unknown_conversation ms=[0-9]+ "
                                f"tenant=north request={said.fields['Parley-Request']}$")
         self.assertNotIn("private", self.log.read_text())
+
+    def test_a_slow_answer_is_logged(self):
+        ada, bob = self.user(), self.user()
+        silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        self.operate("POST webhooks", {"url": f"http://127.0.0.1:{silent.getsockname()[1]}/",
+                                       "before_send": True, "fail": "open", "timeout_ms": 1100})
+        self.send(ada.token, f"@{bob.name}", "waits for the hook")
+        wait_for(lambda: re.search(r"event=http-slow route=sendMessage status=20\d ms=\d{4}",
+                                   self.log.read_text()))
 
 
 if __name__ == "__main__":
