@@ -269,6 +269,8 @@ struct Conversation $rule("open_implies_access") {
   # The tenant's usage counts the records from here on; 0: none.
   deletion @58 :UInt64;
   # The version of the outbox row of a deletion that is under way.
+  deleted @59 :Bool;
+  # A backend has deleted it, and no message has followed.
 
   struct Disappearing {
     user @0 :Id;
@@ -917,8 +919,11 @@ struct PushNote {
   ring @2 :Bool;
   # The message `seq` is a call.
   crowded @3 :Bool;
-  # The room is so large that only mentions by name notify.
+  # The room is so large that only mentions notify.
   users @4 :List(Id);
+  fanOut @5 :Bool;
+  # The note is also for all members whose ids follow `after`.
+  after @6 :Id $sparse;
 }
 
 struct Alerted {
@@ -1065,7 +1070,7 @@ struct Outbox {
   # Of the room, for the lists of `members`.
   sealed @17 :Bool;
   # The conversation's value, for the same lists.
-  note @18 :PushNote $with("note.users");
+  note @18 :PushNote $with("note.due");
   claim @19 :TokenClaim $with("claim.user");
   order @20 :TenantOrder $with("ordered");
   ordered @21 :List(Id) $with("ordered");
@@ -1154,6 +1159,7 @@ struct TenantOrder {
     endUsage @9;
     eraseAccount @10;
     accountPurged @11;
+    buildCatalog @12;
   }
 }
 
