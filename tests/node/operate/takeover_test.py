@@ -248,7 +248,7 @@ class GoingBack(Case):
         kept, removed, off = (original.operate("POST", "webhooks", {"pull": True}).json["id"]
                               for _ in range(3))
         succeed(original, "PUT", "/v1/users/id:7", {}, key)
-        room = succeed(original, "PUT", "/v1/rooms/key:a", {"title": "a"}, key)["room"]
+        room = succeed(original, "PUT", "/v1/rooms/key:a", {"title": "a"}, key).json["room"]
         put("unchanged", suspended=True)
         put("north")
         put("west", delete_after_days=1)
@@ -271,7 +271,8 @@ class GoingBack(Case):
                           ("suspended-tenant", "north"), ("cancelled-deletion", "west")})
         wait_for(lambda: {x["id"]: x["state"] for x in node.ctl("webhook", "list")["webhooks"]}
                  == {kept: "on", off: "off"})
-        self.assertEqual(succeed(node, "GET", "/v1/tenants/north", None, key)["state"], "suspended")
+        self.assertEqual(succeed(node, "GET", "/v1/tenants/north", None, key).json["state"],
+                         "suspended")
         bot, = (x for x in node.ctl("inspect", "user", "shop")["keys"] if "bot" in x.values())
         self.assertEqual(bot["scopes"], "send")
 

@@ -143,7 +143,7 @@ class Quotas(OwnNode):
         self.does(ada.token, "POST files", b"d" * 500)
         for again in b"a" * 200_000, b"d" * 500:
             self.assertEqual(self.does(ada.token, "POST files", again)["size"], len(again))
-            self.refused("quota_exceeded", bob.token, "POST files", again)
+            self.refused("quota_exceeded", ada.token, "POST files", again.upper())
         self.does(self.tenant(), "POST files", b"e" * 300_000)
 
     def test_messages_per_minute(self):
