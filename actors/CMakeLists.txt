@@ -77,7 +77,7 @@ parley_library(parley_actors)
 parley_unit(parley_actors engine chat/*.cpp cluster/*.cpp io/*.cpp threads/*.cpp
   EXCEPT socket_batch)
 parley_unit(parley_actors sockets io/socket_batch.cpp) # liburing defines many macros.
-parley_unit(parley_actors services *.cpp admin/*.cpp push/*.cpp storage/*.cpp webhooks/*.cpp
+parley_unit(parley_actors services admin/*.cpp push/*.cpp storage/*.cpp webhooks/*.cpp
   EXCEPT "(http|push)_client")
 target_link_libraries(parley_actors
   PUBLIC parley_core parley_tls parley_previews parley_push parley_replica CAF::io spdlog::spdlog

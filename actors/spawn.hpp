@@ -6,6 +6,8 @@
 
 #include <caf/local_actor.hpp>
 
+#include <functional>
+
 // Who makes whom, for actors that must not know each other's headers. Each
 // function is defined beside the actor that it makes.
 
@@ -37,5 +39,9 @@ void take_answer_of_node(directory& dir, peer_message x);
 /// The admin listener makes an admin session likewise.
 void fork_admin_session(admin_listener_actor::broker_pointer parent,
                         caf::io::connection_handle connection, admin_endpoint_ptr endpoint);
+
+/// Spawns an actor that calls `then` once all earlier audit lines would survive a kill of the
+/// process, or after a second if the log's disk is stalled.
+void after_audit(caf::actor_system& system, std::function<void()> then);
 
 } // namespace parley

@@ -1,7 +1,6 @@
 #include "actors/admin/admin_query.hpp"
 
 #include "actors/actor_info.hpp"
-#include "actors/after_audit.hpp"
 #include "actors/audit.hpp"
 #include "actors/carry.hpp"
 #include "actors/log.hpp"

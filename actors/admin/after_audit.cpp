@@ -1,6 +1,5 @@
-#include "actors/after_audit.hpp"
-
 #include "actors/audit.hpp"
+#include "actors/spawn.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/event_based_actor.hpp>
