@@ -334,6 +334,15 @@ void session_state::audit(const core::login_attempts::line& x) {
                 by, from(), id_.value, outcome, x.tenant);
 }
 
+bool session_state::holds_for_audit(const outgoing& answer) {
+  if (!flush_audit_log)
+    return false;
+  after_audit(self->system(), [dir = dir_, to = id_, answer] {
+    hand_to_routers(*dir, {parcel{to, {answer}, {}}});
+  });
+  return true;
+}
+
 bool session_state::traces() const {
   return is_traced();
 }

@@ -214,9 +214,10 @@ class Users(App):
         self.assertEqual((made["display_name"], made["avatar"], made["locked"]),
                          ("Ada", "https://a.example", False))
         self.assertEqual(self.does(self.key, put, {}, 200), made)
-        self.assertEqual(self.does(self.key, put, {"locked": True}, 200), made | {"locked": True})
+        locked = made | {"locked": True, "locked_by_app": True}
+        self.assertEqual(self.does(self.key, put, {"locked": True}, 200), locked)
         self.assertEqual(self.does(self.key, put, {"display_name": "A."}, 200),
-                         made | {"display_name": "A.", "locked": True})
+                         locked | {"display_name": "A."})
         self.does(self.key, put, {"avatar": "", "locked": False}, 200)
         shown = self.does(self.user().token, f"GET users/@{made['name']}")
         self.assertEqual((shown["display_name"], shown.get("avatar", "")), ("A.", ""))
@@ -270,10 +271,20 @@ class Users(App):
             said = self.ask(f"{name}~{said.json['token']}", "GET me")
         self.assertEqual(said.json.get("code"), "locked")
 
+    def test_a_filter_by_title_ignores_derived_names(self) -> None:
+        ada, bob = self.user(), self.user()
+        self.send(ada.token, f"@{bob.name}", "hello")
+        room = self.room_of(ada, bob, title="Lunch")
+        wait_for(lambda: len(self.listed(ada.token)) == 2)
+        found = self.does(ada.token, "GET conversations?title=u")["conversations"]
+        self.assertEqual([x["conversation"] for x in found], [room])
+
     def test_the_locks_of_backend_and_operator_are_separate(self) -> None:
         ada = self.user()
         self.assertEqual(self.node.order(ada.name, "lock").status, 204)
-        self.assertFalse(self.does(self.key, f"PUT users/{ada.id}", {"locked": False})["locked"])
+        shown = self.does(self.key, f"PUT users/{ada.id}", {"locked": False})
+        self.assertEqual((shown["locked"], "locked_until" in shown, "locked_by_app" in shown),
+                         (True, True, False))
         self.refused("locked", ada.token, "GET me")
         self.does(self.key, f"PUT users/{ada.id}", {"locked": True})
         self.assertEqual(self.node.order(ada.name, "unlock").status, 204)
@@ -385,7 +396,7 @@ class WebSocket(App):
         self.assertEqual(made["display_name"], "Ada")
         again = stream.ask("put_user", id="ws", display_name="Eve", locked=True,
                            changes={"locked": True})["user"]
-        self.assertEqual(again, made | {"locked": True, "repeated": True})
+        self.assertEqual(again, made | {"locked": True, "locked_by_app": True, "repeated": True})
 
     def test_import_account_takes_an_id(self) -> None:
         session = self.stream(self.key, "quiet_login").ask("import_account", id="in")["session"]
