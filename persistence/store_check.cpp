@@ -10,6 +10,7 @@
 #include "schema/peer/raft_message.hpp"
 #include "schema/record.hpp"
 #include "schema/recovery.hpp"
+#include "schema/rows/catalog.hpp"
 #include "schema/rows/message_row.hpp"
 #include "schema/tenants.hpp"
 
@@ -67,6 +68,7 @@ constexpr std::pair<char, decoder> decoders[] = {
   {'X', is_a<record::reports_made>},
   {'Y', is_a<record::task>},
   {'Z', is_a<record::counter>},
+  {'_', is_a<record::counter>},
   {'a', is_a<record::account>},
   {'b', is_a<record::mailbox>},
   {'c', is_a<record::conversation>},
@@ -168,6 +170,7 @@ void store_check::read(shard_id shard) {
   for (auto& x : std::exchange(names_, {}))
     relations_.compare_file(x.in, x.seq, x.by, x.file);
   check_entries();
+  check_catalog(shard);
   auto raft = static_cast<uint8_t>(keys::raft_range | shard.value);
   scan(keys::with_prefix(key{}.byte(raft)), [this](std::string_view key, std::string_view value) {
     count(of_raft, key, value);
@@ -238,6 +241,24 @@ void store_check::settle_doubts() {
   for (auto& x : std::exchange(doubts_, {}))
     if (!relations_.is_ending(x.in) && !relations_.is_leaving(x.user))
       complain_(x.text);
+}
+
+/// Stale entries are allowed: a backfill can write one after its row has changed.
+void store_check::check_catalog(shard_id shard) {
+  std::set<key> stored;
+  scan(keys::with_prefix(catalog::complete(shard)), [&stored](std::string_view at, auto) {
+    stored.insert(stored.end(), key::from(at));
+    return true;
+  });
+  if (!stored.contains(catalog::complete(shard)))
+    return;
+  for (auto& range : {keys::accounts(shard, {}), keys::conversations(shard, {})})
+    scan(range, [this, &stored](std::string_view at, std::string_view value) {
+      for (auto& entry : catalog::entries_of(at, value))
+        if (!stored.contains(entry))
+          complain_("the catalog lacks the entry " + to_hex(entry.bytes()));
+      return true;
+    });
 }
 
 // -- the indexes of tenants --------------------------------------------------------------------

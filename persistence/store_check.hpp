@@ -92,6 +92,7 @@ private:
   void check_files(shard_id shard);
   void settle_doubts();
   seq_t head_of(conversation_id id) const;
+  void check_catalog(shard_id shard);
   void expect_entry(char kind, std::string_view key, std::string_view value);
   void check_entries();
   bool is_of_guest(const key& entry);

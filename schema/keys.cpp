@@ -490,7 +490,7 @@ std::vector<key_range> ranges_of_purge_note(std::string_view key) {
     return {everything(group_id{shard.value})};
   if (reach != purge_reach::owner)
     return {with_prefix({})};
-  std::string_view whole_kinds = owner == nobody_in(shard) ? "2DFIOVnyXbfko" : "2DFIOVny";
+  std::string_view whole_kinds = owner == nobody_in(shard) ? "2DFIOV_nyXbfko" : "2DFIOV_ny";
   std::vector<key_range> result;
   for (auto kind = '0'; kind <= 'z'; ++kind)
     result.push_back(with_prefix(whole_kinds.find(kind) == std::string_view::npos

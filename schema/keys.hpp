@@ -74,6 +74,7 @@
 //                | 'M' tenant                            Tenant
 //                | 'C' (tenant | type) slot              Counter (slot 0: the version; 255: the tenant was deleted: 1), Words
 //                | 'I' tenant entry (user | conversation) [seq]  Counter (it is the tenant's: 1)
+//                | '_' [topic [time] owner]              Counter (an entry of rows/catalog.hpp; alone: it is complete)
 //                | 'W' conversation                      Places (of webhooks)
 //                | 'V' user webhook time                 Event (that the webhook has not had)
 //                | 'F' source webhook number             Event (a dead letter)
@@ -101,6 +102,7 @@
 //   tenant, type                              = 16 bytes: the inbox that owns its rows (tenants.hpp)
 //   tag                                       = 8 bytes: a tenant_tag() (tenants.hpp)
 //   view, scope                               = 4 and 8 bytes (core/inbox/list/list_layout.hpp)
+//   topic                                     = 1 byte: a catalog::topic; only `due` has a time
 //   entry                                     = 1 byte: a keys::entry_kind; only a case has a seq
 //   device, seq, version, index, term, time   = 8 bytes
 //   label                                     = 16 bytes: a hash of a tenant, and of a tag or a room type

@@ -269,6 +269,8 @@ struct Conversation $rule("open_implies_access") {
   # The tenant's usage counts the records from here on; 0: none.
   deletion @58 :UInt64;
   # The version of the outbox row of a deletion that is under way.
+  deleted @59 :Bool;
+  # A backend has deleted it, and no message has followed.
 
   struct Disappearing {
     user @0 :Id;
@@ -1149,6 +1151,7 @@ struct TenantOrder {
     endUsage @9;
     eraseAccount @10;
     accountPurged @11;
+    buildCatalog @12;
   }
 }
 

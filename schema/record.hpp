@@ -114,6 +114,9 @@ inline constexpr uint16_t format_with_shipping = 12;
 /// Nodes that cannot read this one neither search nor erase the blocks of the search index.
 inline constexpr uint16_t format_with_term_blocks = 13;
 
+/// Nodes that cannot read this one do not update the catalog (rows/catalog.hpp).
+inline constexpr uint16_t format_with_catalog = 13;
+
 /// Nodes that cannot read this one lack the feature `exact_list`, and the index of lists.
 inline constexpr uint16_t format_with_list_index = 13;
 
@@ -422,6 +425,7 @@ struct conversation {
   recent_revisions recent{};
   seq_t metered_from = 0; ///< The tenant's usage counts the records from here on; 0: none.
   uint64_t deletion = 0;  ///< The version of the outbox row of a deletion that is under way.
+  bool deleted = false;   ///< A backend has deleted it, and no message has followed.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -1010,6 +1014,7 @@ struct tenant_order {
     end_usage,           ///< To the inboxes of nobody: they delete the tenant's usage.
     erase_account,       ///< From an inbox to itself: its erasure is not done.
     account_purged,      ///< From a node to that inbox: the purge of step `number` is done.
+    build_catalog,       ///< From a shard to its inbox of nobody: the catalog is incomplete.
   };
 
   verb what = verb::announce;

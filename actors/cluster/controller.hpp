@@ -87,6 +87,7 @@ private:
   std::set<node_id> linked_;
   std::set<node_id> draining_;        ///< Perhaps this one too.
   std::set<node_id> unfit_;           ///< Likewise.
+  bool is_full_ = false;              ///< Other nodes should send no clients here.
   std::map<node_id, node_info> said_; ///< By the others.
   std::map<change_ticket, admin_query_actor> askers_;
   std::map<change_ticket, std::pair<node_id, change_ticket>> far_askers_; ///< At other nodes.

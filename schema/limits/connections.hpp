@@ -104,4 +104,8 @@ inline constexpr size_t session_tick_shares = 10;
 /// some 0.1 ms, and more do not become faster.
 inline constexpr size_t logins_at_once = 8;
 
+/// A node that was full is offered to clients again once this percentage of its connections is
+/// free. Each change makes the other nodes send a `welcome` to all their clients.
+inline constexpr size_t reopen_at_free_percent = 5;
+
 } // namespace parley::limits

@@ -56,6 +56,10 @@ inline constexpr auto banned_file_grace = std::chrono::minutes{10};
 inline constexpr auto file_tick = 1s;
 inline constexpr auto file_ask_again_after = 2s;
 
+/// Files a second that the sweep compares with their rows. It goes faster only where that is needed
+/// to see each file four times in a grace.
+inline constexpr size_t files_swept_per_second = 8;
+
 /// Uploads that a node has in memory; more are refused until some are forgotten.
 inline constexpr size_t uploads_in_memory = 16'384;
 

@@ -343,6 +343,7 @@ private:
   size_t next_node_ = 0;                     ///< Among these, then those of the options.
   std::optional<address> home_;              ///< Where the server sent this connection to.
   bool follows_ = true;                      ///< Until such a place could not be reached.
+  bool home_failed_ = false;                 ///< It has closed a connection since the last login.
   size_t frame_bytes_ = limits::frame_bytes; ///< What the server takes, until it says so ...
   size_t text_bytes_ = limits::text_bytes;   ///< ... as much as this build.
   uint32_t credit_sends_ = 0;

@@ -14,10 +14,10 @@ file_census::file_census(const file_store& files, const row_view& rows, bool has
 
 // -- when a round begins ------------------------------------------------------------
 
-void file_census::hold(shard_id shard, bool yes) {
+void file_census::hold(shard_id shard, bool yes, bool alone) {
   auto& x = shards_[shard.value];
   if (x.held != yes)
-    x = {.held = yes, .due = yes, .open = x.open};
+    x = {.held = yes, .due = yes && !alone, .open = x.open};
 }
 
 void file_census::suspect(shard_id shard) {

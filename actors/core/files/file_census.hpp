@@ -40,8 +40,9 @@ public:
   /// With `has_bucket` no file counts as missing: this node need not have any.
   file_census(const file_store& files, const row_view& rows, bool has_bucket = false);
 
-  /// Sets whether the rows of the shard are here. Rows that are new begin a round.
-  void hold(shard_id shard, bool yes);
+  /// Sets whether the rows of the shard are here. Rows that are new begin a round, unless the
+  /// node is `alone`, and so has no source to fetch from.
+  void hold(shard_id shard, bool yes, bool alone = false);
 
   /// Begins a round over the shard when its pause is over.
   void suspect(shard_id shard);

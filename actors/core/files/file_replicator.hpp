@@ -54,6 +54,8 @@ struct file_places {
   std::function<std::vector<node_id>(shard_id)> voters = [](shard_id) {
     return std::vector<node_id>{};
   };
+
+  bool alone = false; ///< This node is in no cluster.
 };
 
 /// What follows from steps. The host carries it out.
@@ -250,6 +252,7 @@ private:
 
   // What should be here (file_replicator_sweep.cpp).
   void sweep();
+  void sweep_banned();
   std::optional<time_us> banned_since(std::string_view hash, shard_id in) const;
   bool is_long_banned(std::string_view hash, shard_id in) const;
 
@@ -264,6 +267,8 @@ private:
   std::vector<fetch> fetches_;
   time began_at_ = never; ///< To tick.
   time look_at_{};
+  time sweep_at_{};
+  uint8_t next_banned_ = 0; ///< The first byte of the banned files to look for next.
   unsigned next_bucket_ = 0;
   unsigned hurry_;    ///< Buckets to look at soon.
   uint64_t held_ = 0; ///< Shards whose rows were here when it was looked last.

@@ -8,6 +8,7 @@
 #include "actors/core/inbox/people/stranger_rules.hpp"
 #include "actors/core/policy/policy_view.hpp"
 #include "actors/core/timeline/directories.hpp"
+#include "schema/rows/catalog.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -38,6 +39,7 @@ struct inbox_state {
   list_places places; ///< How many conversations there may be.
   std::optional<record::account> account;
   directory_rows listed;
+  catalog::entries cataloged;
   policy_view tenant_policy; ///< Of the account's tenant, or without one of the request's.
   policy_board* policies = nullptr;
   std::optional<uint64_t>

@@ -14,6 +14,7 @@
 #include "actors/core/timeline/room_order.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/sealed.hpp"
+#include "schema/rows/catalog.hpp"
 
 #include <optional>
 
@@ -40,6 +41,7 @@ struct room_state {
   contact_relation relation;                        ///< Of the two users of a direct chat.
   roster members;
   directory_rows listed;
+  catalog::entries cataloged;
   order_rows ordered;
   std::string tenant; ///< Until the conversation has a row, that of the request that is decided.
   policy_view tenant_policy;
