@@ -8,6 +8,7 @@
 #include "actors/spawn.hpp"
 #include "schema/admin.hpp"
 #include "schema/limits/cluster.hpp"
+#include "schema/limits/connections.hpp"
 #include "schema/limits/logins.hpp"
 #include "schema/text/utc.hpp"
 
@@ -219,12 +220,15 @@ file_report controller_state::own_files() const {
 
 // -- where clients may go ----------------------------------------------------------------
 
-/// Now and then, for a message may be lost.
+/// Now and then, for a message may be lost. A full node names no address, so that nodes of any
+/// release stop sending clients to it.
 void controller_state::tell_own_info() {
   note_reluctance(as_.node, draining_.contains(as_.node), dir_->troubles.is_unfit());
-  node_info own{dir_->advertised, draining_.contains(as_.node)};
+  auto margin = is_full_ ? dir_->connections_max * limits::reopen_at_free_percent / 100 : 0;
+  is_full_ = dir_->connections + margin >= dir_->connections_max;
+  node_info own{is_full_ ? "" : dir_->advertised, draining_.contains(as_.node)};
   own.format = dir_->format;
-  own.web = dir_->web.address;
+  own.web = is_full_ ? "" : dir_->web.address;
   own.files = own_files();
   own.unfit = unfit_.contains(as_.node);
   own.agreed = dir_->agreed_format;

@@ -296,6 +296,8 @@ uint64_t session_state::client_addresses_changed() const {
 }
 
 std::vector<std::string> session_state::other_client_addresses(user_id user) const {
+  if (address_ == nullptr && !surplus_)
+    return {}; // An address that is over its own limit is not sent on to other nodes.
   return dir_->other_client_addresses(user, id_, addresses());
 }
 

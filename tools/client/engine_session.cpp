@@ -145,7 +145,7 @@ void engine::on_connected() {
 /// Once for each connection: two nodes may disagree on who leads.
 bool engine::follow(std::string_view home) {
   auto to = read_node(home);
-  if (!to || home_ || !follows_ || !options_.log_in)
+  if (!to || home_ || !follows_ || home_failed_ || !options_.log_in)
     return false;
   nodes_named({*to});
   drop_connection();
@@ -215,6 +215,7 @@ void engine::logged_in(const wire::session& x) {
     return;
   phase_ = phase::online;
   tries_ = 0;
+  home_failed_ = false;
   doubts_token_ = false;
   user_ = x.user;
   node_clock_ =
@@ -271,7 +272,8 @@ void engine::server_closes(const wire::closing& x) {
     return refuse(why);
   farewell_ = why.text;
   learn(x.elsewhere);
-  if (x.elsewhere.empty())
+  auto is_home_full = home_ && why.code == ec::too_many_connections;
+  if (x.elsewhere.empty() && !is_home_full)
     come_back_after_ = std::chrono::milliseconds{why.retry_after_ms};
 }
 
@@ -283,6 +285,8 @@ void engine::lose(std::string_view why, std::chrono::milliseconds at_least) {
   std::string words{why}; // May point into the connection's frame.
   if (farewell_.empty() && ghosts_ < most_ghosts)
     ++ghosts_;
+  if (home_ && phase_ == phase::greeting && at_least.count() == 0)
+    home_failed_ = true; // It may be full.
   if (std::exchange(home_, {}) && phase_ == phase::connecting)
     follows_ = false;
   else

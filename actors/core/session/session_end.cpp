@@ -95,9 +95,12 @@ void session::tell_why(ec why, bool expected) {
   if (!expected)
     host_.say_closed(why);
   std::vector<std::string> addresses;
-  if (why == ec::stopping)
+  if (why == ec::stopping || why == ec::too_many_connections)
     addresses = host_.other_client_addresses(user_);
-  answer(0, wire::closing{wire::make_error(why), {addresses.begin(), addresses.end()}});
+  auto error = wire::make_error(why);
+  if (why == ec::too_many_connections && !addresses.empty())
+    error.retry_after_ms = 0; // A client that was not online waits for it despite `elsewhere`.
+  answer(0, wire::closing{error, {addresses.begin(), addresses.end()}});
   phase_ = phase::closing;
 }
 
