@@ -154,7 +154,7 @@ int run(const options& how) {
     return fail(done);
   if (auto done = write(how.html, how.html.empty() ? "" : to_page(result)); !done.ok())
     return fail(done);
-  return took.drained && passed(where.counted, judged) ? kept : broken;
+  return passed(took, where.counted, judged) ? kept : broken;
 }
 
 } // namespace

@@ -76,6 +76,8 @@ std::string verdict_of(const json& x) {
   for (auto& f : faults)
     if (auto count = number(x, f.key); count > 0)
       broken += (broken.empty() ? "" : ", ") + std::string{f.name} + " " + in_digits(count);
+  if (broken.empty() && !x.at("drained").get<bool>())
+    broken = "not drained";
   std::string result = broken.empty()
                          ? "<p class='verdict'>Every promise was kept.</p>\n"
                          : "<p class='verdict broken'>Promises were broken: " + broken + ".</p>\n";

@@ -3,6 +3,9 @@
 #include "tools/client/secret_file.hpp"
 
 #include <algorithm>
+#include <chrono>
+#include <optional>
+#include <random>
 #include <utility>
 
 namespace parley::swarm {
@@ -75,6 +78,17 @@ public:
     return imported_ == names_.size() || !failure_.ok();
   }
 
+  size_t progress() const noexcept {
+    return imported_;
+  }
+
+  void resume_if_due() {
+    if (resume_at_ && std::chrono::steady_clock::now() >= *resume_at_) {
+      resume_at_.reset();
+      client_.start();
+    }
+  }
+
   const status& failure() const noexcept {
     return failure_;
   }
@@ -85,11 +99,16 @@ public:
 
 private:
   void on_session(const wire::session&) override {
-    for (size_t i = 0; i < imports_at_once && next_ < names_.size(); ++i)
+    while (next_ < std::min(imported_ + imports_at_once, names_.size()))
       import(next_++);
   }
 
   void on_refused(const wire::error& why) override {
+    if (why.code == ec::replaced) { // Another swarm has logged in with the token, and goes first.
+      resume_at_ = std::chrono::steady_clock::now()
+                   + std::chrono::milliseconds{500 + std::random_device{}() % 2000};
+      return;
+    }
     failure_ = {why.code, "the service account is refused: " + std::string{why.text}
                             + "; the token is that of " + token_file_
                             + ", and --service-token names the node's own"};
@@ -121,6 +140,7 @@ private:
   size_t next_ = 0;
   size_t imported_ = 0;
   status failure_;
+  std::optional<std::chrono::steady_clock::time_point> resume_at_;
   client::client client_;
 };
 
@@ -133,8 +153,13 @@ status import_accounts(world& where, const std::vector<std::string>& names,
     return {ec::wrong_credentials,
             "this scenario needs --service-token (DATA-DIR/service.token of the node)"};
   importer all{where, *std::move(token), names};
-  if (!where.run_until([&all] { return all.done(); }, patience))
-    return {ec::retry, "importing accounts takes too long; is the node up?"};
+  auto step = [&all] {
+    all.resume_if_due();
+    return all.done();
+  };
+  for (size_t before = 0; !where.run_until(step, patience); before = all.progress())
+    if (all.progress() == before)
+      return {ec::retry, "importing accounts takes too long; is the node up?"};
   tokens = std::move(all.tokens());
   return all.failure();
 }

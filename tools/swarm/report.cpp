@@ -117,7 +117,7 @@ nlohmann::json to_json(const options& how, const phases& took, const tally& coun
     {"typing", counted.typing},
     {"errors", errors},
     {"examples", judged.examples},
-    {"passed", passed(counted, judged)},
+    {"passed", passed(took, counted, judged)},
     {"series", series},
     {"latency_bars", bars_of(counted.latency)},
     {"options", to_json(how)},
@@ -146,6 +146,8 @@ std::string to_text(const nlohmann::json& x, const checker::verdict& judged) {
     number("members_wrong"), number("files_wrong"), number("presence_wrong"),
     number("threads_wrong"), number("expiries_wrong"), number("unanswered"));
   std::string result = words;
+  if (!x["drained"].get<bool>())
+    result += "  not drained: users were offline, or messages outstanding, after --drain-seconds\n";
   for (auto& example : judged.examples)
     result += "  " + example + "\n";
   if (!x["errors"].empty())
@@ -153,8 +155,8 @@ std::string to_text(const nlohmann::json& x, const checker::verdict& judged) {
   return result;
 }
 
-bool passed(const tally& counted, const checker::verdict& judged) {
-  return judged.ok() && counted.unanswered == 0 && counted.files_wrong == 0
+bool passed(const phases& took, const tally& counted, const checker::verdict& judged) {
+  return took.drained && judged.ok() && counted.unanswered == 0 && counted.files_wrong == 0
          && counted.presence_wrong == 0 && counted.threads_wrong == 0
          && counted.expiries_wrong == 0;
 }

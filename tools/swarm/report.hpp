@@ -32,7 +32,7 @@ nlohmann::json to_json(const options& how, const phases& took, const tally& coun
 /// The result for people.
 std::string to_text(const nlohmann::json& result, const checker::verdict& judged);
 
-/// Whether every promise was kept.
-bool passed(const tally& counted, const checker::verdict& judged);
+/// Whether the swarm has drained, and every promise was kept.
+bool passed(const phases& took, const tally& counted, const checker::verdict& judged);
 
 } // namespace parley::swarm

@@ -387,6 +387,29 @@ BOOST_AUTO_TEST_CASE(a_load_that_is_called_off_is_drained_and_judged) {
   BOOST_TEST(found.count("delivered") > 0u);
 }
 
+BOOST_AUTO_TEST_CASE(an_idle_run_that_does_not_drain_has_not_passed) {
+  swarm_process swarm{
+    node.endpoint(),
+    node.data_dir() / "service.token",
+    {"--scenario", "idle", "--users", "50", "--seconds", "3600", "--drain-seconds", "0.1"}};
+  swarm.wait_until_loading();
+  node.kill();
+  swarm.call_off();
+  auto found = swarm.finish();
+  BOOST_TEST(found.result["passed"].get<bool>() == (found.status == 0), found.words);
+}
+
+BOOST_AUTO_TEST_CASE(swarms_that_start_together_all_import_their_accounts) {
+  std::deque<swarm_process> swarms;
+  for (auto i = 0; i < 2; ++i)
+    swarms.emplace_back(node.endpoint(), node.data_dir() / "service.token",
+                        std::vector<std::string>{"--scenario", "import", "--users", "2000"});
+  for (auto& x : swarms) {
+    auto found = x.finish();
+    BOOST_TEST(found.status == 0, found.words);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_run_that_cannot_start_is_no_success) {
   node.kill();
   for (std::vector<std::string> bad : {std::vector<std::string>{"--scenario", "none"},
