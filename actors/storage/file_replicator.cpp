@@ -30,6 +30,7 @@ void file_replicator_state::start(std::shared_ptr<file_store> files,
   auto alone = dir_->replicas.empty();
   core::file_places places;
   places.self = dir_->self;
+  places.alone = alone;
   places.holds = [this, alone](shard_id x) { return alone || dir_->groups[x.value].held; };
   places.awaits = [this, alone](shard_id x) { return !alone && dir_->groups[x.value].awaited; };
   places.leader = [this, alone](shard_id x) {

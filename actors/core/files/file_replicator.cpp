@@ -43,7 +43,11 @@ void file_replicator::step(file_job&& x, moment now, file_replicator_actions& ou
 void file_replicator::tick(moment now, file_replicator_actions& out) {
   now_ = now;
   out_ = &out;
-  began_at_ = std::min(began_at_, now.steady);
+  if (began_at_ == never) {
+    began_at_ = now.steady;
+    // Else a node that restarts often would never reach the last directories.
+    next_bucket_ = static_cast<unsigned>(now.wall / 1'000'000 % buckets);
+  }
   if (now.steady >= look_at_) {
     look_at_ = now.steady + limits::file_tick;
     resume_mends();
@@ -51,7 +55,9 @@ void file_replicator::tick(moment now, file_replicator_actions& out) {
     look_after_fetches();
     evict();
   }
-  sweep();
+  if (now.steady >= sweep_at_)
+    sweep();
+  sweep_banned();
   survey_bucket();
   sweep_bucket();
   update_census();
@@ -286,6 +292,8 @@ void file_replicator::look_after_uploads() {
     }
     auto idle = !x.check && !x.downloads && x.askers.empty()
                 && now_.steady >= x.used_at + limits::upload_idle;
+    if (idle && !x.whole && !places_.alone)
+      census_.suspect(x.shard); // Other replicas may have completed it.
     at = idle ? uploads_.erase(at) : std::next(at);
   }
 }

@@ -13,8 +13,8 @@ namespace parley::core {
 void file_replicator::update_census() {
   for (uint8_t i = 0; i < shard_count; ++i) {
     auto held = places_.holds({i});
-    census_.hold({i}, held);
-    if (!held)
+    census_.hold({i}, held, places_.alone);
+    if (!held || places_.alone)
       continue;
     // A replica that was stopped or cut off gets rows of new files when it finds a leader.
     if (auto leader = places_.leader({i}); std::exchange(leaders_[i], leader) != leader)

@@ -12,6 +12,7 @@
 // Rows say which files this node should have; the disk, which it has. They are compared
 // a 256th at a time: what is missing starts a round of the census, what nobody wants goes after
 // the grace, and inboxes are told of files that no message names. A banned file has a short grace.
+// The more files a part has, the longer is the pause after it, up to four rounds in a grace.
 //
 // A node that has just started, or gets rows anew, does not know all that is wanted. So
 // what is wanted is marked so (want) at least twice in a grace, and nothing is deleted
@@ -71,9 +72,10 @@ void file_replicator::sweep() {
   auto may_delete =
     now_.steady >= began_at_ + rules_.grace / 2 && (places_.moving() & ~shard_set{held}).none();
   std::vector<std::string> unwanted;
-  std::vector<std::string> banned;
+  size_t seen = 0;
   to_move_[first] = 0;
   files_.list(first, [&](std::string_view hash, file_store::wall_time since) {
+    ++seen;
     auto at = wanted.find(std::string{hash});
     if (at != wanted.end() && since < half_ago)
       want(at->second.first);
@@ -81,15 +83,12 @@ void file_replicator::sweep() {
       ++to_move_[first];
     if (at != wanted.end())
       wanted.erase(at);
-    else if (held != 0 && is_long_banned(hash, {static_cast<uint8_t>(std::countr_zero(held))}))
-      banned.emplace_back(hash);
     else if (since < long_ago && may_delete)
       unwanted.emplace_back(hash);
   });
   for (auto& hash : unwanted)
     files_.remove(hash);
-  for (auto& hash : banned)
-    (void)erase(hash, *out_); // Or at the next round.
+  seen += wanted.size();
   if (has_bucket())
     wanted.clear(); // The disk need not have them.
   for (auto& [hash, x] : wanted)
@@ -101,6 +100,37 @@ void file_replicator::sweep() {
   if ((held & ~held_) != 0)
     hurry_ = buckets; // Rows came, and their files perhaps not.
   held_ = held;
+  std::chrono::seconds pause{seen / limits::files_swept_per_second};
+  auto fills_bucket = has_bucket() && (hurry_ != 0 || files_to_move() != 0);
+  if (pause.count() != 0 && !fills_bucket) {
+    hurry_ = 0;
+    sweep_at_ = now_.steady + std::min<time>(pause, rules_.grace / (4 * buckets) - pace());
+  }
+}
+
+/// Every shard has all bans. A directory is listed only if a ban belongs to it.
+void file_replicator::sweep_banned() {
+  if (held_ == 0)
+    return;
+  shard_id in{static_cast<uint8_t>(std::countr_zero(held_))};
+  auto first = next_banned_++;
+  std::set<file_id> ids;
+  auto part = keys::banned_file(in, {uint64_t{first} << 56, 0});
+  auto read = rows_.scan(keys::with_prefix(key::from(part.bytes().substr(0, 3))),
+                         [&ids](std::string_view at, auto) {
+                           ids.insert(same_bits<file_id>(keys::user_at_end(at)));
+                           return true;
+                         });
+  if (!read.ok() || ids.empty())
+    return;
+  std::vector<std::string> banned;
+  files_.list(first, [&](std::string_view hash, file_store::wall_time) {
+    if (auto file = file_ref::of(hash, 0);
+        file && ids.contains(file->id()) && is_long_banned(hash, in))
+      banned.emplace_back(hash);
+  });
+  for (auto& hash : banned)
+    (void)erase(hash, *out_); // Or at the next round.
 }
 
 std::optional<time_us> file_replicator::banned_since(std::string_view hash, shard_id in) const {
@@ -161,7 +191,7 @@ status file_replicator::erase_unkept(std::string_view hash, file_replicator_acti
               [&](std::string_view x, file_store::wall_time since) {
                 is_recent = is_recent || (x == hash && since > spared_from);
               });
-  if (is_recent || (places_.moving() & ~shard_set{held_}).any())
+  if (is_recent || (places_.moving() & ~shards_here()).any())
     return {ec::retry, "somebody may be about to keep it"};
   return erase_contents(*file);
 }

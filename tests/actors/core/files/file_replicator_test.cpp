@@ -558,6 +558,27 @@ BOOST_AUTO_TEST_CASE(what_no_row_names_goes_after_the_grace_and_not_before) {
     BOOST_TEST(!x.files->has(ref_of(text)));
 }
 
+BOOST_AUTO_TEST_CASE(many_files_are_swept_slowly_but_within_a_quarter_of_the_grace) {
+  constexpr size_t count = 8000;
+  stop(2);
+  stop(3);
+  for (size_t i = 0; i < count; ++i)
+    write_row(ref_of(std::to_string(i)), 0);
+  now.wall += rules.grace.count();
+  auto pass = [this](std::chrono::seconds span) {
+    for (auto end = now.steady + span; now.steady < end && mails.size() < count;) {
+      now.steady += at(1).file_replicator->pace();
+      core::file_replicator_actions out;
+      at(1).file_replicator->tick(now, out);
+      std::ranges::move(out.inboxes, std::back_inserter(mails));
+    }
+  };
+  pass(256s);
+  BOOST_TEST(unneeded_mails() < count / 2);
+  pass(6h);
+  BOOST_TEST(unneeded_mails() == count);
+}
+
 BOOST_AUTO_TEST_CASE(a_banned_file_has_a_short_grace_once_nothing_names_it) {
   auto text = text_of(piece);
   auto file = ref_of(text);
