@@ -94,8 +94,10 @@ void inbox::start(moment now, actions& out) {
   io_.load_unconfirmed(std::move(queries), [this](const rows& x) {
     for (auto& row : x.results[0])
       state_.account = record::decode<record::account>(row.value.bytes());
-    if (state_.account)
+    if (state_.account) {
       state_.listed.load(state_.id, *state_.account);
+      state_.cataloged = catalog::entries{*state_.account};
+    }
     for (auto& row : x.results[2])
       if (auto contact = record::decode<record::contact>(row.value.bytes())) {
         presence_.on(*contact);
@@ -384,6 +386,8 @@ void inbox::on(const tenant_news& x) {
     system().tenant.take(x);
   else if (what == fold_usage || what == end_usage)
     system().usage.take(x);
+  else if (what == build_catalog)
+    system().backfill.begin();
   else if (what == erase_account || what == account_purged)
     rare().erasure.take(x);
   else if (what == shut_out || what == end_user)

@@ -82,6 +82,7 @@ effect inbox_state::account_row() {
     result.put(keys::tenant_entry(tenant_owner(account->tenant), keys::entry_kind::user, id),
                record::encode(record::counter{1}));
   listed.follow(id, *account, format, result);
+  cataloged.update(id, catalog::entries{*account}, format, result);
   meter_account(result);
   result.put(keys::account(id), record::encode(*account));
   return result;

@@ -15,11 +15,9 @@ namespace parley::core {
 
 namespace {
 
-/// Behind a page of so many rows; nobody if that was all.
-user_id next_after(const std::vector<row>& found, size_t asked, user_id after) {
-  if (found.size() >= asked)
-    return keys::user_at_end(found.back().key.bytes());
-  auto shard = shard_of(after).value + 1u;
+/// Returns nobody after the last shard.
+user_id start_of_next_shard(user_id in) {
+  auto shard = shard_of(in).value + 1u;
   return shard < shard_count ? user_id{uint64_t{shard} << 58, 0} : user_id{};
 }
 
@@ -56,16 +54,24 @@ void listing::read_anywhere(const waiting_request& x, std::vector<query> queries
   io_.load_elsewhere(std::move(queries), go_on, true);
 }
 
-/// Users and rooms of no tenant have no index, so this shard's rows are read.
+void listing::read_catalog(catalog_page page, const page_taker& then) {
+  if (page.queries.empty())
+    return then(page.rows, page.next ? page.next : start_of_next_shard(state_.id));
+  auto queries = page.queries;
+  io_.load(std::move(queries), [this, page = std::move(page), then](const rows& found) mutable {
+    page.add(found.results);
+    read_catalog(std::move(page), then);
+  });
+}
+
 void listing::read_page(const waiting_request& x, keys::entry_kind kind, user_id after, size_t most,
                         const page_taker& then) {
   auto of_users = kind == keys::entry_kind::user;
   if (x.from->tenant.empty()) {
-    auto all = of_users ? keys::accounts(shard_of(after), after)
-                        : keys::conversations(shard_of(after), same_bits<conversation_id>(after));
-    return io_.load({{all, most}}, [then, most, after](const rows& found) {
-      then(found.results[0], next_after(found.results[0], most, after));
-    });
+    auto topic = of_users                         ? catalog::topic::users
+                 : kind == keys::entry_kind::room ? catalog::topic::rooms
+                                                  : catalog::topic::chats;
+    return read_catalog({shard_of(after), topic, after, most}, then);
   }
   auto tenant = tenant_owner(x.from->tenant);
   read_spread(x, keys::entries_prefix(tenant, kind), keys::tenant_entry(tenant, kind, after), most,
@@ -125,7 +131,8 @@ void listing::list_conversations(const waiting_request& x, const wire::list_room
               wire::rooms_page page{{}, same_bits<conversation_id>(next)};
               for (auto& row : found) {
                 auto room = record::decode<record::conversation>(row.value.bytes());
-                if (!room || room->created == 0 || room->tenant != x.from->tenant
+                if (!room || room->created == 0 || room->deleted || room->deletion != 0
+                    || room->tenant != x.from->tenant
                     || (room->kind == wire::conversation_kind::direct) != direct
                     || (!direct && room->title.empty())) // That of a service's broadcasts has none.
                   continue;

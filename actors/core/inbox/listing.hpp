@@ -1,12 +1,13 @@
 #pragma once
 
 #include "actors/core/inbox/inbox_io.hpp"
+#include "actors/core/timeline/catalog_page.hpp"
 #include "actors/core/timeline/spread_page.hpp"
 
 namespace parley::core {
 
 /// Lists accounts, rooms, tenants and cases. Of what belongs to no tenant, the inbox of nobody
-/// reads the rows of its shard, and says where the next one begins. A tenant has an index in all
+/// reads the catalog of its shard, and says where the next one begins. A tenant has an index in all
 /// shards.
 class listing {
 public:
@@ -29,6 +30,7 @@ private:
                      std::function<void(const rows&)> then);
   void read_spread(const waiting_request& x, const key& prefix, const key& after, size_t most,
                    std::function<void(const spread_page&)> then);
+  void read_catalog(catalog_page page, const page_taker& then);
   void read_page(const waiting_request& x, keys::entry_kind kind, user_id after, size_t most,
                  const page_taker& then);
   void show_cases(const waiting_request& x, const rows& found, bool decided, std::string_view next);

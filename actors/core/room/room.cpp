@@ -155,6 +155,7 @@ void room::load(const rows& found) {
     state_.tenant = conversation->tenant;
     state_.listed.load(state_.id, *conversation);
     state_.ordered.load(state_.id, *conversation);
+    state_.cataloged = catalog::entries{*conversation};
   }
   if (conversation && conversation->created == 0)
     conversation.reset(); // The row has nothing but the relation of two users.

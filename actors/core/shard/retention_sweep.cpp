@@ -3,17 +3,19 @@
 #include "actors/core/timeline/room_order.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/rooms.hpp"
+#include "schema/rows/catalog.hpp"
 
 namespace parley::core {
 
 retention_sweep::retention_sweep(shard_id shard)
-    : pager_(shard, keys::conversations(shard, {}), limits::retention_sweep_every, first_token) {
+    : shard_(shard), pager_(shard, query::of_row(catalog::complete(shard)).range,
+                            limits::retention_sweep_every, first_token) {
   // nop
 }
 
 void retention_sweep::tick(moment now, actions& out) {
   if (pager_.tick(now, out))
-    page_.clear();
+    stage_ = stage::page;
 }
 
 std::vector<conversation_id> retention_sweep::answered(const rows& found,
@@ -21,15 +23,49 @@ std::vector<conversation_id> retention_sweep::answered(const rows& found,
                                                        bool upgrading, moment now, actions& out) {
   if (!pager_.awaits(found))
     return {};
-  return page_.empty() ? look_at(found.results.front(), general, upgrading, now, out)
-                       : look_closer(found, general, now);
+  if (stage_ == stage::ends)
+    return look_closer(found, general, now);
+  std::vector<row> page;
+  for (auto& one : found.results)
+    page.insert(page.end(), one.begin(), one.end());
+  if (stage_ == stage::named_rows)
+    return look_at(page, general, upgrading, now, out);
+  if (pager_.is_at_start()) {
+    begin_round(!page.empty(), general, now);
+    tick(now, out);
+    return {};
+  }
+  pager_.take(page);
+  if (!reads_catalog_ || page.empty())
+    return look_at(page, general, upgrading, now, out);
+  read_named(page, now, out);
+  return {};
 }
 
-/// At a page of conversations.
+void retention_sweep::begin_round(bool has_catalog, const retention_rules& general, moment now) {
+  lacks_catalog_ = !has_catalog;
+  reads_catalog_ =
+    has_catalog && general.seconds == 0 && general.messages == 0 && general.dissolved == 0;
+  pager_.continue_with(reads_catalog_ ? catalog::due_entries(shard_, now.trusted())
+                                      : keys::conversations(shard_, {}),
+                       now);
+}
+
+void retention_sweep::read_named(const std::vector<row>& entries, moment now, actions& out) {
+  std::vector<query> queries;
+  queries.reserve(entries.size());
+  for (auto& x : entries)
+    queries.push_back(query::of_row(catalog::row_of(x.key)));
+  stage_ = stage::named_rows;
+  pager_.ask(std::move(queries), now, out);
+}
+
+/// A new reason to wake a room also belongs into catalog::entries.
 std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& rows,
                                                       const retention_rules& general,
                                                       bool upgrading, moment now, actions& out) {
-  pager_.take(rows);
+  stage_ = stage::ends;
+  page_.clear();
   std::vector<conversation_id> over;
   std::vector<query> queries;
   for (auto& row : rows) {

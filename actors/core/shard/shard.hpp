@@ -216,6 +216,8 @@ public:
       found = sweep_.answered(x, general, upgrading, host_.now(), out);
     else
       subscriptions_.answered(x, out);
+    if (sweep_.take_catalog_request())
+      give(nobody_in(id_), tenant_news{{}, {record::tenant_order::verb::build_catalog}});
     for (auto id : found)
       wake_if_asleep(id);
     host_.carry(std::move(out));

@@ -31,10 +31,15 @@ bool sweep_pager::tick(moment now, actions& out) {
   return true;
 }
 
+void sweep_pager::continue_with(key_range range, moment now) {
+  current_ = range;
+  next_at_ = now.steady;
+}
+
 void sweep_pager::take(const std::vector<row>& page) {
   following_.reset();
   if (page.size() == limits::retention_page)
-    following_ = behind(page, all_);
+    following_ = behind(page, current_);
 }
 
 void sweep_pager::ask(std::vector<query> queries, moment now, actions& out) {

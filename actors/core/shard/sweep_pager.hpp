@@ -28,6 +28,13 @@ public:
     return found.token == token_ && found.code == ec::none;
   }
 
+  bool is_at_start() const noexcept {
+    return current_.from == all_.from;
+  }
+
+  /// The rest of this round reads `range`.
+  void continue_with(key_range range, moment now);
+
   void take(const std::vector<row>& page);
   void ask(std::vector<query> queries, moment now, actions& out);
   void turn(moment now);

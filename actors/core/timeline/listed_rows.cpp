@@ -22,19 +22,22 @@ bool listed_rows::is_full() const noexcept {
   return items_.size() >= most || read_ >= limits::listed_rows;
 }
 
-std::vector<query> listed_rows::next_queries() const {
+std::vector<query> listed_rows::next_queries() {
   if (shard_ == shard_count || is_full())
     return {};
   if (asked_.what == listed_kind::tenants)
     return spread_page::queries(keys::tenants_prefix(), keys::tenant(after_),
                                 limits::listed_entries);
   auto of_rooms = asked_.what == listed_kind::rooms;
-  if (asked_.tenant.empty()) {
-    shard_id shard{static_cast<uint8_t>(shard_)};
-    return {query{of_rooms ? keys::conversations(shard, same_bits<conversation_id>(after_))
-                           : keys::accounts(shard, after_),
-                  limits::listed_entries, limits::copy_page_bytes}};
+  shard_id shard{static_cast<uint8_t>(shard_)};
+  if (asked_.what == listed_kind::keys || (of_rooms && asked_.tenant.empty())) {
+    if (!cataloged_)
+      cataloged_.emplace(shard, of_rooms ? catalog::topic::all_rooms : catalog::topic::services,
+                         after_, limits::listed_entries);
+    return cataloged_->queries;
   }
+  if (asked_.tenant.empty())
+    return {query{keys::accounts(shard, after_), limits::listed_entries, limits::copy_page_bytes}};
   if (!entries_) {
     auto tenant = tenant_owner(asked_.tenant);
     auto kind = of_rooms ? keys::entry_kind::room : keys::entry_kind::user;
@@ -55,6 +58,8 @@ void listed_rows::add(const std::vector<std::vector<row>>& found) {
     spread_page tenants{found, limits::listed_entries};
     if (add_rows(tenants.rows) && !tenants.more)
       shard_ = shard_count;
+  } else if (cataloged_) {
+    add_cataloged(found);
   } else if (asked_.tenant.empty()) {
     shard_ += found.front().empty() ? 1 : 0;
     add_rows(found.front());
@@ -63,6 +68,19 @@ void listed_rows::add(const std::vector<std::vector<row>>& found) {
   } else if (entries_.emplace(found, limits::listed_entries).rows.empty()) {
     shard_ = shard_count;
   }
+}
+
+void listed_rows::add_cataloged(const std::vector<std::vector<row>>& found) {
+  cataloged_->add(found);
+  if (!cataloged_->queries.empty())
+    return;
+  auto done = *std::exchange(cataloged_, std::nullopt);
+  if (!add_rows(done.rows))
+    return;
+  if (done.next)
+    after_ = done.next;
+  else
+    ++shard_;
 }
 
 /// A row may have been deleted since its entry was read.
@@ -114,7 +132,7 @@ bool listed_rows::is_asked_for(std::string_view mark, std::string_view id) const
 
 void listed_rows::add_account(user_id id, std::string_view row) {
   auto x = record::decode<record::account>(row);
-  if (!x
+  if (!x || (!asked_.tenant.empty() && x->tenant != asked_.tenant)
       || !(matches(x->name) || matches(x->profile.display_name) || matches(x->subject)
            || is_asked_for(app_id_mark, x->subject)))
     return;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/timeline/catalog_page.hpp"
 #include "actors/core/timeline/spread_page.hpp"
 #include "schema/admin.hpp"
 #include "schema/peer/shard_read.hpp"
@@ -11,8 +12,8 @@
 namespace parley::core {
 
 /// Makes one page of the users, rooms, API keys or tenants of a cluster, in the order of their ids.
-/// Names are stored by their hashes, so a search reads all rows, or all that a tenant's index
-/// names. A page ends after limits::listed_rows.
+/// Names are stored by their hashes, so a search reads all users or rooms, or all of a tenant.
+/// A page ends after limits::listed_rows.
 class listed_rows {
 public:
   explicit listed_rows(admin::list_entries asked)
@@ -21,7 +22,7 @@ public:
   }
 
   /// Returns the rows to read next, or nothing if the page is complete.
-  std::vector<query> next_queries() const;
+  std::vector<query> next_queries();
 
   /// Takes the results of those queries.
   void add(const std::vector<std::vector<row>>& found);
@@ -32,6 +33,7 @@ public:
 private:
   bool is_full() const noexcept;
   bool add_rows(const std::vector<row>& found);
+  void add_cataloged(const std::vector<std::vector<row>>& found);
   void add_indexed(const std::vector<std::vector<row>>& found);
   bool matches(std::string_view text) const;
   bool is_asked_for(std::string_view mark, std::string_view id) const;
@@ -45,6 +47,7 @@ private:
   user_id after_; ///< Also stands for the id of a room or a tenant.
   size_t read_ = 0;
   std::optional<spread_page> entries_; ///< The rows that these name are read next.
+  std::optional<catalog_page> cataloged_;
   facts items_;
 };
 

@@ -97,6 +97,7 @@ OF_SHARDS = {
     "M tenant": Kind(KEPT, GONE),  # A suspension does not move.
     "C (tenant | type) slot": Kind(KEPT, BLANK),  # A tombstone stays, and does not move.
     "I tenant entry (user | conversation) [seq]": Kind(KEPT, GONE, COMPARES),
+    "_ [topic [time] owner]": Kind(KEPT, BLANK, COMPARES),
     "W conversation": Kind(OWN, BLANK),
     "V user webhook time": Kind(OWN, GONE),
     "F source webhook number": Kind(OWN, GONE, untried="it needs a receiver that refuses"),
@@ -125,7 +126,7 @@ FIELDS = {
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
         "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom "
-        "recent meteredFrom deletion"),
+        "recent meteredFrom deletion deleted"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",

@@ -1,5 +1,7 @@
 #include "tools/parleyctl/rescue/mending.hpp"
 
+#include "schema/rows/catalog.hpp"
+
 #include "schema/identity.hpp"
 
 namespace parley::ctl::rescue {
@@ -12,6 +14,12 @@ void drop_old_news(typed_rows& rows) {
     if (!news.members.empty() || !news.contacts.empty() || news.keeper)
       rows.erase(at);
   });
+}
+
+/// The steps change rows without their entries, so each shard builds its catalog again.
+void drop_catalog(typed_rows& rows) {
+  for (uint8_t i = 0; i < shard_count; ++i)
+    rows.erase(keys::with_prefix(catalog::complete({i})));
 }
 
 } // namespace
@@ -35,6 +43,7 @@ void mend(const mending& x) {
                     mend_files, mend_push_tokens})
     step(x);
   drop_old_news(x.rows);
+  drop_catalog(x.rows);
   x.rows.flush();
 }
 

@@ -104,7 +104,7 @@ void plan_key(const table& in, add_key x, known_service& service, plan& out) {
   out.steps.push_back(std::move(made));
 }
 
-/// Adds the keys of all services, for which the node reads all accounts.
+/// Adds the keys of all services.
 void add_other_keys(plan& of, std::map<std::string, known_service>& to) {
   for (admin::list_entries request{admin::list_entries::kind::keys};;) {
     auto page = of.node.ask(request);

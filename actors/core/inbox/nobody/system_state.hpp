@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/inbox/nobody/catalog_backfill.hpp"
 #include "actors/core/inbox/nobody/dispatcher_requests.hpp"
 #include "actors/core/inbox/nobody/id_secret.hpp"
 #include "actors/core/inbox/nobody/token_owners.hpp"
@@ -14,7 +15,7 @@ namespace parley::core {
 struct system_state {
   system_state(inbox_state& state, inbox_io& io, held_copies& copies)
       : settings(state, io), dispatcher(state, io, settings, copies), id_secret(state, io),
-        owners(state, io), tenant(state, io), usage(state, io) {
+        owners(state, io), tenant(state, io), usage(state, io), backfill(state, io) {
     // nop
   }
 
@@ -24,6 +25,7 @@ struct system_state {
   token_owners owners;
   tenant_keeper tenant;
   usage_folder usage;
+  catalog_backfill backfill;
 };
 
 } // namespace parley::core

@@ -52,6 +52,7 @@ void user_end::erase_account(const outbox_confirmed& confirms) {
   effect change;
   change.frees = true;
   state_.listed.follow(state_.id, record::account{}, state_.format, change);
+  state_.cataloged.update(state_.id, {}, state_.format, change);
   if (auto picture = avatar_file(account.profile.avatar))
     change.erase(keys::kept_file(state_.id, picture->id()));
   if (pushes_.timer() != 0)

@@ -133,6 +133,7 @@ void finish(room_state& room, room_log& log) {
   row.first_time = before.first_time;
   row.gone = before.gone;
   row.noted = true;
+  row.deleted = true;
   row.revisions = row.recent.complete_after = before.revisions + 1;
   if (before.timer != 0)
     log.rows().erase(keys::timer(room.id, before.timer));

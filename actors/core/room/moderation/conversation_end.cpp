@@ -180,6 +180,7 @@ void conversation_end::erase_own_row() {
   } else {
     room_.listed.follow(room_.id, record::conversation{}, room_.rules.format, rows);
     room_.ordered.follow(room_.id, {}, rows);
+    room_.cataloged.update(same_bits<user_id>(room_.id), {}, room_.rules.format, rows);
     if (room_.timer() != 0)
       rows.erase(keys::timer(room_.id, room_.timer()));
     rows.erase(log_.tenant_entry());

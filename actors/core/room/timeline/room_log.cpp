@@ -54,6 +54,10 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
     room_.conversation->first_time = room_.last_time;
     put_conversation();
   }
+  if (room_.conversation->deleted && is_message) {
+    room_.conversation->deleted = false;
+    put_conversation();
+  }
   if (has_labels(*room_.conversation) && where != shown_in::nowhere)
     plan_reorder();
   room_.members.note_change(pending.what);
@@ -207,6 +211,8 @@ void room_log::put_conversation() {
     enter_tenant();
   room_.listed.follow(room_.id, row, room_.rules.format, rows());
   room_.ordered.follow(room_.id, row, rows());
+  room_.cataloged.update(same_bits<user_id>(room_.id), catalog::entries{row}, room_.rules.format,
+                         rows());
   rows().put(keys::conversation(room_.id), record::encode(row));
 }
 

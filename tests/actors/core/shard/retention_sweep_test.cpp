@@ -5,6 +5,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/rooms.hpp"
+#include "schema/rows/catalog.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -38,6 +39,8 @@ struct fixture {
   void add(uint64_t i, const record::conversation& what, seq_t head) {
     effect change;
     change.put(keys::conversation(room(i)), record::encode(what));
+    for (auto& entry : catalog::entries{what}.keys(same_bits<user_id>(room(i))))
+      change.put(entry, record::encode(record::counter{1}));
     if (head != 0)
       change.put(
         keys::message(room(i), head),
@@ -58,8 +61,17 @@ struct fixture {
     return sweep.next_deadline() > now.steady + std::chrono::minutes{30};
   }
 
-  /// A whole round, and who is to be woken.
+  /// Returns who is to be woken, which must be the same without and with the catalog.
   std::vector<uint64_t> woken() {
+    auto scanned = round(false);
+    BOOST_TEST(round(true) == scanned);
+    return scanned;
+  }
+
+  std::vector<uint64_t> round(bool has_catalog) {
+    effect mark;
+    mark.put(catalog::complete(shard), has_catalog ? record::encode(record::counter{1}) : frame{});
+    BOOST_REQUIRE(disk.write({&mark, 1}).ok());
     std::vector<uint64_t> result;
     for (auto rounds = 0; rounds < 20; ++rounds) {
       if (rounds > 0 && rests())
@@ -183,6 +195,31 @@ BOOST_AUTO_TEST_CASE(all_pages_are_read_and_then_it_rests) {
     add(i, made(100), 0);
   BOOST_TEST(woken().size() == 3 * limits::retention_page);
   BOOST_TEST(rests());
+}
+
+BOOST_AUTO_TEST_CASE(only_what_is_due_is_read) {
+  auto x = made(100);
+  x.due = now.wall + 1;
+  add(1000, x, 5);
+  x.due = now.wall;
+  for (uint64_t i = 1; i <= 300; ++i)
+    add(i, x, 0);
+  add(1001, made(100), 5);
+  for (auto unread : {1000u, 1001u}) {
+    disk.spoil(keys::conversation(room(unread)));
+    BOOST_TEST(round(true).size() == 300u);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(rooms_without_an_order_and_old_greetings_are_woken) {
+  auto tagged = made(1);
+  tagged.tags = {"sales"};
+  add(1, tagged, 1);
+  record::conversation asked;
+  asked.pair.lower.asked = 1;
+  asked.pair.lower.greeting = "hello";
+  add(2, asked, 0);
+  BOOST_TEST((woken() == ids{1, 2}));
 }
 
 BOOST_AUTO_TEST_CASE(who_does_not_lead_looks_at_nothing) {
