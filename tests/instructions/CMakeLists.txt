@@ -11,3 +11,9 @@ if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND NOT PARLEY_SANITIZE)
   parley_check(instructions LABEL instructions NEEDS hot_path TIMEOUT 1200
     COMMAND ${CMAKE_SOURCE_DIR}/tools/checks/instructions.py --program $<TARGET_FILE:hot_path>)
 endif()
+
+# For large_store.py and connections.py in tools/bench. It is built only on demand.
+add_executable(bench-scale EXCLUDE_FROM_ALL scale/main.cpp)
+target_include_directories(bench-scale PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(bench-scale PRIVATE parley_actors parley_allocator)
+set_target_properties(bench-scale PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
