@@ -919,8 +919,11 @@ struct PushNote {
   ring @2 :Bool;
   # The message `seq` is a call.
   crowded @3 :Bool;
-  # The room is so large that only mentions by name notify.
+  # The room is so large that only mentions notify.
   users @4 :List(Id);
+  fanOut @5 :Bool;
+  # The note is also for all members whose ids follow `after`.
+  after @6 :Id $sparse;
 }
 
 struct Alerted {
@@ -1012,6 +1015,10 @@ struct Erasure {
   # Rises with each purge that it needs.
   files @3 :List(Data) $sparse;
   # The hashes of the files that the next purge deletes.
+  retained @4 :UInt8;
+  # Where the last purge has left data of the user: 1 in evidence, 2 in events.
+  tenant @5 :UInt64;
+  # In a receipt, which outlives the account: the tag of its tenant.
 }
 
 struct Usage {
@@ -1063,7 +1070,7 @@ struct Outbox {
   # Of the room, for the lists of `members`.
   sealed @17 :Bool;
   # The conversation's value, for the same lists.
-  note @18 :PushNote $with("note.users");
+  note @18 :PushNote $with("note.due");
   claim @19 :TokenClaim $with("claim.user");
   order @20 :TenantOrder $with("ordered");
   ordered @21 :List(Id) $with("ordered");
@@ -1137,6 +1144,7 @@ struct TenantOrder {
   what @0 :Verb;
   tenant @1 :Text;
   number @2 :UInt64;
+  retained @3 :UInt8;
 
   enum Verb {
     announce @0;

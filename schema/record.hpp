@@ -127,6 +127,9 @@ inline constexpr uint16_t format_with_timelines = 13;
 /// Nodes that cannot read this one lack the feature `lifecycle`, and write no purge marks.
 inline constexpr uint16_t format_with_lifecycle = 13;
 
+/// Nodes that cannot read this one do not fan out push notes, and take a dropped edit for a recall.
+inline constexpr uint16_t format_with_large_rooms = 13;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -216,10 +219,15 @@ struct list_totals {
 
 /// A backend's request to erase an account (core/inbox/erasing/account_erasure.hpp).
 struct erasure {
+  // The bits of `retained`. DO NOT CHANGE: they are on disk.
+  static constexpr uint8_t in_evidence = 1, in_events = 2;
+
   time_us requested = 0;
   time_us finished = 0;
   uint64_t step = 0;                ///< Rises with each purge that it needs.
   std::vector<std::string> files{}; ///< The hashes of the files that the next purge deletes.
+  uint8_t retained = 0;             ///< Where the last purge has left data of the user.
+  uint64_t tenant = 0;              ///< In a receipt: the tenant_tag() of the deleted account.
 };
 
 struct account {
@@ -1020,6 +1028,7 @@ struct tenant_order {
   verb what = verb::announce;
   std::string tenant{};
   uint64_t number = 0;
+  uint8_t retained = 0; ///< Of `account_purged`: as in `erasure`.
 };
 
 /// A word list, with an entry in each line.
@@ -1113,6 +1122,7 @@ frame encode(const online_session& x);
 frame encode(const kept_file& x);
 frame encode(const naming& x);
 frame encode(const file_usage& x);
+frame encode(const erasure& x);
 frame encode(const usage& x);
 frame encode(const id_secret& x);
 frame encode(const tenant& x);

@@ -756,7 +756,8 @@ struct hide {
 /// Somebody is writing: asked for, and pushed.
 struct typing {
   conversation_id conversation;
-  user_id user; ///< Only in pushes.
+  user_id user;            ///< Only in pushes.
+  std::string_view name{}; ///< Only in pushes.
 };
 
 /// A piece of a file of the user's; without data it asks how far the file is.
@@ -1370,6 +1371,7 @@ struct room_type {
   std::vector<typed_role> roles{};
   bool hide_member_events = false;
   bool threads_apart = false;
+  bool push_every_message = false;
 };
 
 struct delete_room_type {
@@ -1541,6 +1543,8 @@ struct delete_conversation {
 struct export_user {
   std::string_view name;
   std::string_view page{};
+  std::string_view file{}; ///< A SHA-256: asks for a piece of that file, and not for a page.
+  uint64_t offset = 0;
 };
 
 struct erase_account {
@@ -1733,13 +1737,16 @@ struct app_user {
   std::string_view name;
   std::string_view id{}; ///< The app's.
   profile shown{};
-  bool locked = false;   ///< By a backend.
+  bool locked = false;   ///< By anybody.
   bool repeated = false; ///< The account existed before.
   bool confined = false;
   std::string_view directory{};
   std::string_view data{};
   std::string_view tenant{};
   std::string_view rights{};
+  time_us locked_until = 0; ///< By an operator or a moderator.
+  bool locked_by_app = false;
+  uint64_t max_users = 0; ///< The quota of the tenant.
 };
 
 /// One of the two is set.
@@ -1776,6 +1783,7 @@ struct room {
   seq_t picture = 0;
   time_us active = 0;
   bool threads_apart = false;
+  std::vector<std::string_view> limited{};
 };
 
 struct rooms_page {
@@ -2030,6 +2038,7 @@ struct presence {
   std::string_view name;
   presence_state state = presence_state::offline;
   time_us last_seen = 0; ///< Of who is offline; 0: not known, or not to be seen.
+  bool too_many_watchers = false;
 };
 
 struct presences {
@@ -2373,12 +2382,13 @@ struct user_export {
   std::string_view next{};
 };
 
-enum class erasure_state : uint16_t { pending, erased };
+enum class erasure_state : uint16_t { pending, erased, retained };
 
 struct erasure {
   erasure_state state = erasure_state::pending;
   time_us requested = 0;
   time_us finished = 0;
+  std::vector<std::string_view> retained_by{};
 };
 
 struct usage_figures {
