@@ -834,6 +834,15 @@ export class Backend extends Transport {
     });
   }
 
+  /** Downloads a file that a user has uploaded, also one that no message has. */
+  async exportUserFile(
+    name: string, sha256: api.Bytes, options?: RangeOptions,
+  ): Promise<Response> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/export/files/${sha256}`, options, raw: true,
+    });
+  }
+
   /** Closes an account, and begins to erase its data from the disks of all nodes. */
   async eraseUser(
     name: string, options?: CallOptions,

@@ -2678,6 +2678,33 @@ class Routes(Transport):
         answer: models.UserExport = parse(models.UserExport, raw)
         return answer
 
+    def export_user_file(
+        self,
+        name: str,
+        sha256: str,
+        *,
+        range: str | None = None,
+    ) -> bytes:
+        """Downloads a file that a user has uploaded, also one that no message has.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param sha256: The SHA-256 of the whole file.
+        :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
+        one range.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/users/{name}/export/files/{sha256}",
+            path={
+                "name": name,
+                "sha256": sha256,
+            },
+            header={
+                "Range": range,
+            },
+        ))
+        answer: bytes = raw
+        return answer
+
     def erase_user(
         self,
         name: str,
@@ -6390,6 +6417,33 @@ class AsyncRoutes(AsyncTransport):
             },
         ))
         answer: models.UserExport = parse(models.UserExport, raw)
+        return answer
+
+    async def export_user_file(
+        self,
+        name: str,
+        sha256: str,
+        *,
+        range: str | None = None,
+    ) -> bytes:
+        """Downloads a file that a user has uploaded, also one that no message has.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param sha256: The SHA-256 of the whole file.
+        :param range: The range of bytes to download, as in bytes=0-1023. A request has at most
+        one range.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/users/{name}/export/files/{sha256}",
+            path={
+                "name": name,
+                "sha256": sha256,
+            },
+            header={
+                "Range": range,
+            },
+        ))
+        answer: bytes = raw
         return answer
 
     async def erase_user(

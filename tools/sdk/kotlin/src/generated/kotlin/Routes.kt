@@ -2173,6 +2173,32 @@ abstract class Routes internal constructor(
     ): CompletableFuture<UserExport> = eagerly { exportUser(name, page) }
 
     /**
+     * Downloads a file that a user has uploaded, also one that no message has.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     * @param sha256 The SHA-256 of the whole file.
+     * @param range The range of bytes to download, as in bytes=0-1023. A request has at most one range.
+     */
+    @JvmSynthetic
+    suspend fun exportUserFile(
+        name: String,
+        sha256: String,
+        range: String? = null,
+    ): ByteArray = http.call(
+        "GET",
+        "/v1/users/{name}/export/files/{sha256}",
+        path = mapOf("name" to name, "sha256" to sha256),
+        header = mapOf("Range" to range),
+    )
+
+    /** Downloads a file that a user has uploaded, also one that no message has. */
+    @JvmOverloads
+    fun exportUserFileAsync(
+        name: String,
+        sha256: String,
+        range: String? = null,
+    ): CompletableFuture<ByteArray> = eagerly { exportUserFile(name, sha256, range) }
+
+    /**
      * Closes an account, and begins to erase its data from the disks of all nodes.
      * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
