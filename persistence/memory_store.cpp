@@ -56,9 +56,12 @@ status memory_store::get_durable(const key& at, const visitor& visit) const {
 
 status memory_store::scan(const key_range& range, const visitor& visit) const {
   std::shared_lock guard{mutex_};
-  for (auto i = rows_.lower_bound(range.from); i != rows_.end() && i->first < range.to; ++i)
+  for (auto i = rows_.lower_bound(range.from); i != rows_.end() && i->first < range.to; ++i) {
+    if (spoilt_ == i->first)
+      return {ec::storage_failed, "told to be spoilt"};
     if (!visit(i->first.bytes(), i->second.bytes()))
       break;
+  }
   return {};
 }
 

@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(the_list_of_chats_reads_no_room) {
 BOOST_AUTO_TEST_CASE(the_list_of_keys_reads_no_person) {
   upgrade();
   auto line = enter();
-  ask(line, 2, admin::give_command{user_of("crm"), add_key{"crm", "new", scope::read}});
+  ask(line, 2, admin::give_command{std::string{"crm"}, add_key{"crm", "new", scope::read}});
   pass(1s);
   disk->spoil(keys::account(user_of("eve")));
   BOOST_TEST(shown_to_operator(admin::list_entries::kind::keys) == 2u);

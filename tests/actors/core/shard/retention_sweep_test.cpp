@@ -216,6 +216,7 @@ BOOST_AUTO_TEST_CASE(rooms_without_an_order_and_old_greetings_are_woken) {
   tagged.tags = {"sales"};
   add(1, tagged, 1);
   record::conversation asked;
+  asked.pair.version = 1;
   asked.pair.lower.asked = 1;
   asked.pair.lower.greeting = "hello";
   add(2, asked, 0);
