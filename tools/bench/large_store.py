@@ -66,7 +66,7 @@ def start_and_list(node: Node, key: str) -> Figures:
     lists = {"all API keys": (node.fixed_options[1], admin, "/v1/keys", "keys"),
              "100 chats": (node.clients, key, "/v1/chats", "rooms"),
              "100 rooms": (node.clients, key, "/v1/rooms", "rooms"),
-             "100 users": (node.clients, key, "/v1/users", "users")}
+             "100 users": (node.clients, key, "/v1/users", "accounts")}
     for name, request in lists.items():
         before = used(node)
         assert read_list(*request, 100) > 0, name

@@ -33,6 +33,7 @@ struct bench_node : client_fixture {
   explicit bench_node(std::shared_ptr<store> rows)
       : client_fixture(std::move(rows), node_id{1}, 1) {
     dir->agreed_format = record::format_version;
+    dir->address_limits.rule({1'000'000, true}); // All clients have one address.
     lead();
   }
 

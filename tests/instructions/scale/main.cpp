@@ -151,6 +151,7 @@ void connections(const path& dir, size_t users) {
   node.counter = 1'000'000; // Above those of the sample.
   measure("the logins", [&] { log_all_in(node, users); });
   report("resident after the logins, MiB", from_proc("status", "VmRSS:") / 1024);
+  expect(node.delivered == 0, "the logins find no new message");
   size_t sent = 0;
   measure("a minute of messages", [&] {
     for (size_t step = 1; step <= seconds * steps_per_second; ++step) {
@@ -165,7 +166,8 @@ void connections(const path& dir, size_t users) {
   node.pass_online(1s);
   node.pass_online(1s);
   expect(node.answered == node.asked, "all requests are answered");
-  expect(node.delivered == sent, "each message is delivered once");
+  expect(node.delivered == sent,
+         std::to_string(sent) + " deliveries, not " + std::to_string(node.delivered));
   report("connections", static_cast<double>(node.dir->connections));
   report("messages delivered", static_cast<double>(sent));
   report("peak resident, MiB", from_proc("status", "VmHWM:") / 1024);

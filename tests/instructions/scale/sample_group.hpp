@@ -14,7 +14,8 @@ struct group_shape {
   std::vector<std::pair<size_t, size_t>> chats{}; ///< Each has one message.
 
   conversation_id room(size_t group, size_t number) const {
-    return room_conversation(user_of(user_name(group, number % users)), device_id{1}, number + 1);
+    return room_conversation(user_of(user_name(group, number % users)),
+                             device_id{number % users + 1}, number + 1);
   }
 
   /// Returns the ids of a group's users, and then those of its conversations.
@@ -35,7 +36,7 @@ struct group_shape {
 inline std::shared_ptr<store> sample_group(const group_shape& shape) {
   bench_node node{std::make_shared<memory_store>()};
   for (size_t i = 0; i < shape.users; ++i) {
-    node.import(user_name(0, i), device_id{1}, token_of_all);
+    node.import(user_name(0, i), device_id{i + 1}, token_of_all);
     node.connect();
     node.post_login(i, user_name(0, i));
   }
