@@ -287,9 +287,12 @@ void engine::lose(std::string_view why, std::chrono::milliseconds at_least) {
     ++ghosts_;
   if (home_ && phase_ == phase::greeting && at_least.count() == 0)
     home_failed_ = true; // It may be full.
-  if (std::exchange(home_, {}) && phase_ == phase::connecting)
+  auto home = std::exchange(home_, {});
+  if (home && phase_ == phase::connecting)
     follows_ = false;
   else
+    ++next_node_;
+  if (home_failed_ && home == next_node()) // A welcome lists it first.
     ++next_node_;
   drop_connection();
   if (phase_ != phase::pausing)
