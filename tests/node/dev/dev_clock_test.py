@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """When a move of the clock returns, all that became due has fired. No case waits after it."""
 import datetime
+import json
 import tempfile
 import unittest
 
@@ -30,6 +31,22 @@ class Clock(Development):
         self.assertEqual([hours_ahead(x["time"]) for x in self.hooked("message.created")], [24, 72])
         self.assertEqual(len({x["seq"] for x in self.pushed()}), 2)
         self.assertEqual(self.texts(self.bob.token, self.room), ["day 3"])
+
+    def test_an_idempotency_key_that_is_reused_after_a_week_repeats_no_event_id(self):
+        self.begin()
+        for refused in False, False, True, True:
+            self.does(self.key, f"PUT users/{self.ada.id}", {"locked": False})
+            token = self.does(self.key, f"POST users/{self.ada.id}/sessions", {})["token"]
+            at = self.advance(1)
+            said = self.node.insist("POST", f"/v1/{self.here}/scheduled",
+                                    {"at": in_seconds((hours_ahead(at) + 2) * HOUR), "text": "hi"},
+                                    f"{self.ada.name}~{token}", Idempotency_Key="weekly")
+            self.assertEqual(said.json.get("state"), "waiting", said.json)
+            self.does(self.key, f"PUT users/{self.ada.id}", {"locked": refused})
+            self.advance(8 * DAY)
+        events = {x["id"]: x["type"] for post in self.captured("webhooks")
+                  for x in json.loads(post["body"])["data"] if "/timer/" in x["id"]}
+        self.assertCountEqual(events.values(), ["message.created", "timer.refused"] * 2)
 
     def test_a_reminder_reaches_its_webhook(self):
         self.begin()

@@ -30,6 +30,12 @@ uint64_t scheduled_id(const origin& from, uint64_t counter) {
   return digest_of("scheduled", key{}.id(from.user).number(device).number(counter).bytes()) | 1;
 }
 
+/// Names the send and the events of a waiting message. Its id is not enough, because an idempotency
+/// key can be used again once the outcome is forgotten. A restore changes neither input.
+uint64_t firing_id(uint64_t id, const record::scheduled& x) {
+  return digest_of("firing", key{}.number(id).number(static_cast<uint64_t>(x.due)).bytes()) | 1;
+}
+
 /// Returns the send by which a scheduled message begins a direct chat. Its result has a name, so it
 /// takes no place among those that the device counts.
 waiting_request as_first_send(waiting_request x, const wire::schedule& body) {
@@ -246,11 +252,14 @@ scheduled_messages::due_send scheduled_messages::as_due_send(const record::sched
   from.quiet = true;
   from.verdict = verdict::allowed;
   seq_t unseen_from = room_.rules.format >= record::format_with_list_index ? 1 : 0;
-  return {refusal == ec::revoked ? ec::locked : refusal,
-          message.sender_name,
-          {std::make_shared<const origin>(std::move(from)),
-           {id, wire::send{room_.id, {}, id, 0, std::get<wire::content>(message.body), unseen_from},
-            bytes}}};
+  return {
+    refusal == ec::revoked ? ec::locked : refusal,
+    message.sender_name,
+    {std::make_shared<const origin>(std::move(from)),
+     {id,
+      wire::send{
+        room_.id, {}, firing_id(id, row), 0, std::get<wire::content>(message.body), unseen_from},
+      bytes}}};
 }
 
 void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
@@ -280,7 +289,7 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
     row->reason = why.text;
     log_.tell_webhooks(event_type::timer_refused, due.sender,
                        {fact{"scheduled", in_hex(device_id{id})}, fact{"refusal", row->refusal}},
-                       id);
+                       firing_id(id, *row));
   }
   end_repeats(log_, x, id);
   put(user, id, *row);
