@@ -17,12 +17,12 @@ T = TypeVar("T")
 Reply = int | tuple[int, Any]  # A status, perhaps with a body in JSON.
 
 
-def wait_for(fact: Callable[[], T], backs_off: bool = False) -> T:
+def wait_for(fact: Callable[[], T], backs_off: bool = False, patience: float = PATIENCE) -> T:
     """Returns the first true result. A look that disturbs the node's work needs `backs_off`."""
     begun = time.time()
     while not (seen := fact()):
         waited = time.time() - begun
-        assert waited < PATIENCE, "waited too long"
+        assert waited < patience, "waited too long"
         time.sleep(waited / 2 if backs_off else 0.02)
     return seen
 

@@ -211,5 +211,25 @@ class ErasureInACluster(Tenants, ClusterApp):
         self.assertEqual([files_with(x, word) for x in self.nodes], [[], [], []])
 
 
+class ErasureWithALostNode(Tenants, ClusterApp):
+    size = 4
+
+    def test_it_ends_when_the_node_is_removed(self):
+        wait_for(lambda: "lifecycle" in self.does("", "GET limits")["features"])
+        self.key = Key(self.add_key("vendor", *ALL_SCOPES))
+        desk, word = self.tenant(), random_word()
+        *others, lost = self.nodes
+        route = f"users/{self.user_in(desk, display_name=word).id}/erasure"
+        wait_for(lambda: any(files_with(x, word) for x in others))
+        lost.kill()
+        self.does(desk, f"POST {route}")
+        wait_for(lambda: not any(files_with(x, word) for x in others))
+        self.assertEqual(self.does(desk, f"GET {route}")["state"], "pending")
+        self.at_leader(lambda x: x.ctl("cluster", "leave", "4", "--yes"))
+        wait_for(lambda: self.does(desk, f"GET {route}")["state"] == "erased",
+                 patience=300)  # Its replicas move first.
+        self.assertEqual([files_with(x, word) for x in others], [[], [], []])
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """A scheduled deletion suspends a tenant, can be cancelled, and begins at its time."""
+import tempfile
 import time
 import unittest
 
+from http_node import Node
 from own_node import OwnNode
 
 DAY = 86400
@@ -33,6 +35,29 @@ class ScheduledDeletion(OwnNode):
         self.refused("locked", users[1].token, "GET me")
         self.assertIn("delete_at", self.does(self.key, f"GET tenants/{later.tenant}"))
         self.assert_state(school, state)
+
+    def assert_waits(self, key, at):
+        """The deletion of another tenant begins later, and so shows that this one had its turn."""
+        self.restart_at(at)
+        other = self.tenant()
+        self.user_in(other)
+        self.does(self.key, f"DELETE tenants/{other.tenant}")
+        self.wait_until_deleted(other.tenant)
+        self.assertEqual(self.does(self.key, f"GET tenants/{key.tenant}")["state"], "suspended")
+
+    def test_after_a_restore_it_waits_for_the_takeover_and_a_day(self):
+        due, target = self.tenant(), self.enterContext(tempfile.TemporaryDirectory())
+        self.user_in(due)
+        self.put(due, delete_after_days=1)
+        self.node.ctl("backup", "create", "--cluster", target)
+        self.node.kill()
+        self.node = self.enterContext(Node(*self.options, "--restore", target))
+        self.assertIn("delete_at", self.does(self.key, f"GET tenants/{due.tenant}"))
+        self.assert_waits(due, "+3d")
+        self.node.ctl("backup", "take-over", "--yes")
+        self.assert_waits(due, "+84h")
+        self.restart_at("+5d")
+        self.wait_until_deleted(due.tenant)
 
 
 if __name__ == "__main__":
