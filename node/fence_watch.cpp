@@ -1,7 +1,9 @@
 #include "node/fence_watch.hpp"
 
+#include "actors/core/settings/operations_changes.hpp"
 #include "node/ask_node.hpp"
 #include "node/backup/end_if_fenced.hpp"
+#include "persistence/backup/cluster/access_review.hpp"
 #include "persistence/objects/pause.hpp"
 #include "schema/limits/backups.hpp"
 
@@ -70,7 +72,9 @@ watched_targets fence_watch::targets_of(const standing& self) {
 /// A store that does not answer changes nothing: its jobs report that.
 void fence_watch::look(const standing& self) {
   auto leads = dir_->is_leader_of({0}) && dir_->settings_known().ok();
-  end_if_fenced(check_.look(targets_of(self), self, leads));
+  auto held = check_.look(targets_of(self), self, leads);
+  end_if_fenced(held);
+  has_checked_undo_ = leads && held.ok() && (has_checked_undo_ || review_undo(self).ok());
   if (!context_.bucket)
     return;
   if (!dir_->settings_known().ok()) // OWNER has a time from them.
@@ -92,6 +96,8 @@ void fence_watch::take_over(const standing& self, const std::stop_token& stop) {
   auto waits = false;
   auto done = fence_others(self, waits);
   end_if_fenced(done);
+  if (done.ok() && !began_as_takeover_)
+    waits = !review_takeover(self).ok();
   if (waits || stop.stop_requested())
     return;
   if (done.ok())
@@ -116,6 +122,47 @@ status fence_watch::fence_others(const standing& self, bool& waits) {
   for (auto& why : unreached)
     log::warn("event=target-not-fenced text={}", why);
   return done.ok() && owner != nullptr ? owner->take_over(self) : done;
+}
+
+/// A target that cannot be read stops no takeover, and becomes a gap of the review.
+status fence_watch::review_takeover(const standing& self) {
+  auto where = targets_of(self);
+  auto source = where.note != nullptr ? where.note->target : "";
+  std::vector<rollback> found;
+  for (auto& name : {source, where.scheduled != source ? where.scheduled : ""})
+    if (std::shared_ptr<backup_target> target;
+        !name.empty()
+        && !(where.open(name, target).ok()
+             && add_takeover_rollbacks(*target, self.self, found).ok()))
+      found.push_back({self.self.restored_from, 0});
+  return request_review(found);
+}
+
+status fence_watch::review_undo(const standing& self) {
+  auto where = targets_of(self);
+  auto& name =
+    where.scheduled.empty() && where.note != nullptr ? where.note->target : where.scheduled;
+  if (name.empty() || self.self.copy)
+    return {};
+  std::shared_ptr<backup_target> target;
+  if (auto opened = where.open(name, target); !opened.ok())
+    return opened;
+  return request_review_of_undo(*target, self.self, [this](auto& x) { return request_review(x); });
+}
+
+status fence_watch::request_review(const std::vector<rollback>& rollbacks) const {
+  auto endpoint = dir_->operators.load().lock();
+  if (!endpoint)
+    return {ec::retry, "the node is still starting"};
+  for (auto& x : rollbacks) {
+    auto bytes =
+      ask_node(endpoint, admin::give_command{admin::every_shard{}, core::request_for_review(x)},
+               {"this node", admin::key_kind::node});
+    if (auto reply = admin::decode_reply(bytes);
+        !reply || !std::holds_alternative<facts>(reply->body))
+      return {ec::retry, "shard 0 does not answer"};
+  }
+  return {};
 }
 
 } // namespace parley

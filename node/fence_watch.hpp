@@ -17,6 +17,8 @@ namespace parley {
 /// - It notes as a trouble that the bucket has another key or another owner.
 /// - On the leader of shard 0 it carries out a takeover that an operator has ordered, and keeps the
 ///   deployment's timeline the newest (fence_check.hpp).
+/// - There it also requests an access review if the takeover of an undecided restore, or the undo
+///   of a takeover, has abandoned changes.
 /// - It lets clients in once a takeover has ended or failed.
 class fence_watch {
 public:
@@ -32,12 +34,17 @@ private:
   void look(const standing& self);
   void take_over(const standing& self, const std::stop_token& stop);
   status fence_others(const standing& self, bool& waits);
+  status review_takeover(const standing& self);
+  status review_undo(const standing& self);
+  status request_review(const std::vector<rollback>& rollbacks) const;
   watched_targets targets_of(const standing& self);
 
   backup_context context_;
   directory_ptr dir_;
   kept_target kept_;
   fence_check check_{{}};
+  bool began_as_takeover_ = dir_->holds_clients; ///< Then the restore has made the review.
+  bool has_checked_undo_ = false;                ///< Since the node leads and reaches the target.
   std::promise<void> looked_;
   std::jthread thread_; ///< It ends before the other members.
 };

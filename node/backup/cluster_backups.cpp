@@ -102,6 +102,7 @@ void cluster_backups::look_after() {
   auto known = dir_.operations();
   share_.look_after();
   shipping_.look_after();
+  review_.look_after();
   lead_shipping(known.schedule);
   auto now = std::chrono::steady_clock::now();
   if (endpoint_->cluster_backups->now().is == job_state::running)

@@ -7,12 +7,23 @@
 #include "schema/tenants.hpp"
 
 #include <algorithm>
+#include <set>
 #include <span>
 #include <utility>
 
 namespace parley {
 
 namespace {
+
+/// A list that the target did not show completely is read again, but rarely: that reads all
+/// accounts.
+constexpr std::chrono::minutes review_read_again_after{5};
+
+constexpr auto no_list = "this node cannot open the target, and has no list: ask a founder";
+
+bool covers_all(const access_review& review, const std::vector<rollback>& rollbacks) {
+  return std::ranges::all_of(rollbacks, [&review](auto& x) { return covers(review, x); });
+}
 
 std::span<const review_finding> first_findings(const access_review& x, size_t count) {
   return std::span{x.findings}.first(std::min(x.findings.size(), count));
@@ -45,10 +56,62 @@ revived_access::revived_access(const backup_context& context, admin_endpoint_ptr
   // nop
 }
 
-const access_review* revived_access::review() const {
+const restore_note* revived_access::note() const {
   auto self = endpoint_->dir->standing();
-  auto note = self ? context_.note_of(*self) : nullptr;
-  return note != nullptr && !note->review.gaps.empty() ? &note->review : nullptr;
+  return self ? context_.note_of(*self) : nullptr;
+}
+
+revived_access::review_ptr revived_access::review(const std::vector<rollback>& pending) const {
+  if (auto own = note(); own != nullptr && covers_all(own->review, pending))
+    return {context_.restored, &own->review};
+  std::lock_guard lock{mutex_};
+  return read_for_ == pending ? read_ : nullptr;
+}
+
+void revived_access::look_after() {
+  auto pending = endpoint_->dir->operations().unreviewed;
+  if (pending.empty() || !endpoint_->dir->standing())
+    return;
+  auto known = review(pending);
+  std::lock_guard lock{mutex_};
+  auto is_recent = std::chrono::steady_clock::now() < read_at_ + review_read_again_after;
+  if (is_stopped_ || is_reading_ || (known && (is_recent || covers_all(*known, pending))))
+    return;
+  is_reading_ = true;
+  reader_ = std::jthread{[this, pending, known](const std::stop_token& stop) {
+    auto found = std::make_shared<const access_review>(read(pending, stop));
+    if (!stop.stop_requested() && (!known || known->findings != found->findings))
+      log_access_review(*found);
+    std::lock_guard ending{mutex_};
+    read_ = std::move(found);
+    read_for_ = pending;
+    read_at_ = std::chrono::steady_clock::now();
+    is_reading_ = false;
+  }};
+}
+
+access_review revived_access::read(const std::vector<rollback>& pending,
+                                   const std::stop_token& stop) const {
+  auto own = note();
+  auto known = endpoint_->dir->operations();
+  std::set<std::string> targets{known.schedule.target, known.takeover.paused_schedule.target,
+                                own != nullptr ? own->target : ""};
+  targets.erase("");
+  auto go_on = [&stop](uint64_t) {
+    return stop.stop_requested() ? status{ec::stopping, "the node stops"} : status{};
+  };
+  std::set<review_finding> findings;
+  std::set<std::string> gaps;
+  for (auto& x : pending) {
+    auto part = own != nullptr && covers(own->review, x) ? own->review : access_review{};
+    for (auto& name : targets)
+      if (std::unique_ptr<backup_target> target;
+          !covers(part, x) && backup_target::open(context_.place_of(name), stop, target).ok())
+        part = review_access(*target, {x}, go_on);
+    findings.insert(part.findings.begin(), part.findings.end());
+    gaps.insert(part.gaps.begin(), part.gaps.end());
+  }
+  return {{findings.begin(), findings.end()}, {gaps.begin(), gaps.end()}};
 }
 
 std::string revived_access::warning() const {
@@ -57,7 +120,7 @@ std::string revived_access::warning() const {
     return {};
   auto text = "the restore to " + in_utc(pending.back().moment)
               + " has undone all later revocations and erasures";
-  if (auto known = review(); known != nullptr && !known->findings.empty()) {
+  if (auto known = review(pending); known != nullptr && !known->findings.empty()) {
     auto named = first_findings(*known, limits::findings_named);
     for (auto& x : named)
       text += (&x == named.data() ? " (" : ", ") + in_words(x);
@@ -71,9 +134,10 @@ facts revived_access::describe() const {
   auto pending = endpoint_->dir->operations().unreviewed;
   if (pending.empty())
     return {};
-  static const access_review absent{
-    {}, {"this node was not restored from the target, and has no list: ask a founder"}};
-  auto& known = review() != nullptr ? *review() : absent;
+  static const access_review absent{{}, {no_list}};
+  static const access_review unread{{}, {"this node is still reading the target"}};
+  auto found = review(pending);
+  auto& known = !found ? unread : found->gaps.empty() ? absent : *found;
   facts findings;
   for (auto& x : first_findings(known, limits::findings_listed))
     findings.push_back(
@@ -86,18 +150,25 @@ facts revived_access::describe() const {
   facts all{{"moment", fact::moment{pending.back().moment}},
             {"undone", fact::list{known.findings.size()}, std::move(findings)},
             {"unknown", fact::list{known.gaps.size()}, std::move(gaps)}};
+  if (!found)
+    all.emplace_back("reading", true);
   if (std::lock_guard lock{mutex_}; !failure_.empty())
     all.emplace_back("failure", failure_);
   return {fact{"review", std::move(all)}};
 }
 
 status revived_access::decide(bool revokes) {
-  if (endpoint_->dir->operations().unreviewed.empty())
+  auto pending = endpoint_->dir->operations().unreviewed;
+  if (pending.empty())
     return {ec::no_request, "no restore to an earlier moment waits for a review"};
-  auto known = review();
-  if (revokes && known == nullptr)
-    return {ec::forbidden, "this node was not restored from the target, and has no list of what to"
-                           " revoke: ask a founder"};
+  auto known = review(pending);
+  if (revokes && !known)
+    return {ec::retry, "this node is still reading the target"};
+  if (revokes && known->gaps.empty())
+    return {ec::forbidden, no_list};
+  if (revokes && note() == nullptr && known->findings.empty() && !covers_all(*known, pending))
+    return {ec::forbidden,
+            known->gaps.back() + "; ask a founder, try again later, or give --accept"};
   std::lock_guard lock{mutex_};
   if (is_stopped_ || is_running_)
     return {ec::retry, "this node is stopping, or is still carrying out a review"};
@@ -121,6 +192,7 @@ void revived_access::stop() {
   std::unique_lock lock{mutex_};
   is_stopped_ = true;
   auto ending = std::move(thread_);
+  auto reading = std::move(reader_);
   lock.unlock();
 }
 
@@ -136,10 +208,12 @@ status revived_access::revoke(const review_finding& x, const std::stop_token& st
   using kind = review_finding::kind;
   auto known = endpoint_->dir->operations();
   auto user = user_of(x.user);
+  auto since =
+    std::max(known.restored_from, known.unreviewed.empty() ? 0 : known.unreviewed.front().moment);
   if (x.what == kind::api_key || x.what == kind::device)
     return command({user, revoke_access{{x.hash}}}, stop);
   if (x.what == kind::password)
-    return command({user, revoke_access{{}, x.hash, x.later_hash, known.restored_from}}, stop);
+    return command({user, revoke_access{{}, x.hash, x.later_hash, since}}, stop);
   if (x.what == kind::lock && x.until > wall_clock())
     return command({user, lock_account{x.until}}, stop);
   if (x.what == kind::narrowed_key)

@@ -12,8 +12,9 @@ namespace parley {
 void log_access_review(const access_review& x);
 
 /// Shows the access that a restore to an earlier moment has brought back, until an operator has
-/// revoked or kept it. A decision runs on a thread of its own, so that it waits for no backup. Only
-/// nodes that were restored have the list. Any thread may call.
+/// revoked or kept it. A decision runs on a thread of its own, so that it waits for no backup.
+/// Another thread reads from the target what the note of the node's restore lacks. Any thread may
+/// call.
 class revived_access {
 public:
   revived_access(const backup_context& context, admin_endpoint_ptr endpoint);
@@ -27,11 +28,19 @@ public:
   /// Returns at once. describe() shows the end, or the failure.
   status decide(bool revokes);
 
-  /// Waits for the thread. No decision begins afterwards.
+  /// Begins to read the list of a pending review. Once a second.
+  void look_after();
+
+  /// Waits for the threads. No decision begins afterwards.
   void stop();
 
 private:
-  const access_review* review() const;
+  using review_ptr = std::shared_ptr<const access_review>;
+
+  /// Returns null until the list has been read.
+  review_ptr review(const std::vector<rollback>& pending) const;
+  const restore_note* note() const;
+  access_review read(const std::vector<rollback>& pending, const std::stop_token& stop) const;
   status revoke_all(const access_review& x, const std::stop_token& stop) const;
   status revoke(const review_finding& x, const std::stop_token& stop) const;
   status command(const admin::give_command& x, const std::stop_token& stop) const;
@@ -42,7 +51,12 @@ private:
   bool is_running_ = false;
   bool is_stopped_ = false;
   std::string failure_;
-  std::jthread thread_; ///< It ends before the other members.
+  bool is_reading_ = false;
+  review_ptr read_;
+  std::vector<rollback> read_for_;
+  std::chrono::steady_clock::time_point read_at_;
+  std::jthread reader_;
+  std::jthread thread_; ///< The threads end before the other members.
 };
 
 } // namespace parley

@@ -26,6 +26,10 @@ constexpr char outbox_row = 'o';
 constexpr std::array reviewed_rows{banned_file_row, settings_row, tenant_row, account_row};
 constexpr std::string_view reviewed_kinds{reviewed_rows.data(), reviewed_rows.size()};
 
+std::string gap_after(time_us x) {
+  return "the target does not show what was revoked or erased after " + in_utc(x);
+}
+
 bool has_own_state(const stored_backup& x) {
   return x.manifest.incarnation.id == x.live;
 }
@@ -37,6 +41,14 @@ public:
     std::vector<std::string> unused;
     files_in_changes files;
     auto done = choose_restore(in, {.before = moment + 1}, source, unused);
+    // An undecided restore has no timeline, so its backups can hide a state of its parent.
+    if (stored_backup of_parent;
+        done.ok() && source.manifest.time != moment
+        && choose_restore(in, {.before = moment + 1, .live = source.manifest.incarnation.parent},
+                          of_parent, unused)
+             .ok()
+        && of_parent.manifest.time == moment)
+      source = std::move(of_parent);
     auto take = [this](const std::vector<effect>& batch) {
       for (auto& change : batch)
         std::ranges::for_each(change.rows, [this](const row& x) { note(x); });
@@ -245,8 +257,7 @@ status review_rollback(backup_target& in, const rollback& x, const restore_progr
   if (auto backup = later.source.path.backup_time; backup > x.moment)
     gaps.push_back("the target does not show which messages were erased between " + in_utc(x.moment)
                    + " and " + in_utc(backup));
-  gaps.push_back("the target does not show what was revoked or erased after "
-                 + in_utc(later.source.manifest.time));
+  gaps.push_back(gap_after(later.source.manifest.time));
   return {};
 }
 
@@ -263,7 +274,63 @@ void add_pending_rollbacks(backup_target& in, time_us until, std::vector<rollbac
         out.push_back(x);
 }
 
+/// Adds the rollback from the last state that the incarnation `id` had before `end`.
+status add_abandoned(backup_target& in, uint64_t id, time_us moment, time_us end,
+                     std::vector<rollback>& out) {
+  stored_backup last;
+  std::vector<std::string> unused;
+  auto done = choose_restore(in, {.before = end, .live = id}, last, unused);
+  if (!done.ok() && !is_damage_in_backup(done))
+    return done;
+  if (moment != 0 && (!done.ok() || last.manifest.time > moment))
+    out.push_back({moment, done.ok() ? last.manifest.time : 0});
+  return {};
+}
+
 } // namespace
+
+status add_takeover_rollbacks(backup_target& in, const incarnation& self,
+                              std::vector<rollback>& out) {
+  std::vector<timeline> all;
+  uint64_t unused = 0;
+  if (auto read = read_timelines(in, all, unused);
+      !read.ok() || all.empty() || all.back().id != self.id)
+    return read;
+  auto previous = all.size() > 1 ? all[all.size() - 2].id : self.parent;
+  return add_abandoned(in, previous, self.restored_from, all.back().record.began, out);
+}
+
+status request_review_of_undo(backup_target& in, const incarnation& self,
+                              const std::function<status(const std::vector<rollback>&)>& request) {
+  std::vector<timeline> all;
+  uint64_t unused = 0;
+  auto done = read_timelines(in, all, unused);
+  if (!done.ok() || all.size() < 2 || all.back().id != self.id)
+    return done;
+  auto own = std::ranges::find(all.rbegin() + 1, all.rend(), self.id, &timeline::id);
+  auto first = own.base();
+  if (own == all.rend() && self.id != incarnation::original)
+    first = std::ranges::find(all, self.id, [](const timeline& x) { return x.record.parent; });
+  if (first == all.end())
+    return {};
+  auto mark = "reviews/" + in_hex(all.back().number); // DO NOT CHANGE
+  std::vector<std::string> marks;
+  if (done = in.objects().store().list("reviews/", marks); std::ranges::count(marks, mark) != 0)
+    return done;
+  std::vector<rollback> found;
+  for (auto at = first; done.ok() && at + 1 != all.end(); ++at)
+    done = add_abandoned(in, at->id, at->id == self.parent ? self.restored_from : at->record.moment,
+                         (at + 1)->record.began, found);
+  if (done.ok())
+    done = request(found);
+  return done.ok() ? in.objects().store().put(mark, "") : done;
+}
+
+bool covers(const access_review& review, const rollback& x) {
+  return std::ranges::any_of(review.gaps, [&x](const std::string& gap) {
+    return x.until != 0 ? gap == gap_after(x.until) : gap.starts_with(gap_after(x.moment));
+  });
+}
 
 /// A timeline without a state of its own hides the one that it has abandoned.
 void add_rollbacks(const stored_backup& chosen, bool names_time, bool is_late,
@@ -294,8 +361,7 @@ access_review review_access(backup_target& in, const std::vector<rollback>& roll
   access_review result;
   for (auto& x : rollbacks)
     if (auto done = review_rollback(in, x, progress, found, result.gaps); !done.ok())
-      result.gaps.push_back("the target does not show what was revoked or erased after "
-                            + in_utc(x.moment) + ": " + done.text);
+      result.gaps.push_back(gap_after(x.moment) + ": " + done.text);
   result.findings.assign(found.begin(), found.end());
   return result;
 }

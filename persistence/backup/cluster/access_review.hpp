@@ -13,6 +13,19 @@ namespace parley {
 void add_rollbacks(const stored_backup& chosen, bool names_time, bool is_late,
                    std::vector<rollback>& out);
 
+/// Adds the rollbacks by which the takeover of an undecided restore has abandoned later states.
+/// The takeover must have recorded its timeline.
+status add_takeover_rollbacks(backup_target& in, const incarnation& self,
+                              std::vector<rollback>& out);
+
+/// If the newest timeline is one by which `self` has undone a takeover, passes the rollbacks to
+/// `request`. Once that has succeeded, an empty object `reviews/NUMBER` prevents a repetition.
+status request_review_of_undo(backup_target& in, const incarnation& self,
+                              const std::function<status(const std::vector<rollback>&)>& request);
+
+/// Returns true if the review has all that a target can show of the rollback.
+bool covers(const access_review& review, const rollback& x);
+
 /// Lists what the rollbacks have undone. What cannot be read becomes a gap, and stops no restore.
 access_review review_access(backup_target& in, const std::vector<rollback>& rollbacks,
                             const restore_progress& progress);

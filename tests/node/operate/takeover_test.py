@@ -233,6 +233,49 @@ class GoingBack(Case):
         for token, path in (kept, "/v1/users"), (gone, "/v1/me"):
             self.assertEqual(request(node, "GET", path, None, token).status, 200)
 
+    def assert_revokes(self, node: Node, kept: str, leaked: str) -> None:
+        """The review survives a restart, and so does its end."""
+        node.kill()
+        node.start()
+        wait_for(lambda: metric(node, "parley_restore_unreviewed"))
+        undone = node.ctl("backup", "review", "--revoke")["undone"]
+        self.assertEqual([(x["what"], x["name"]) for x in undone], [("api-key", "leaked")])
+        node.kill()
+        node.start()
+        self.assertEqual([request(node, "GET", "/v1/users", None, x).status
+                          for x in (kept, leaked)], [200, 401])
+        self.ship(node, "reviewed")
+        self.assertFalse(node.ctl("backup", "review")["pending"])
+
+    def test_the_takeover_of_an_undecided_restore_is_reviewed(self) -> None:
+        original = self.begin(self.node())
+        kept, leaked = (add_key(original, "users", name=x) for x in ("kept", "leaked"))
+        self.ship(original, "early")
+        node = self.node("--restore", self.target)
+        self.assertEqual(self.texts(node), ["early"])
+        original.ctl("key", "remove", "shop", "leaked")
+        self.ship(original, "later")
+        node.ctl("backup", "take-over", "--yes")
+        self.assertTrue(node.ctl("backup", "review")["pending"])
+        self.assert_revokes(node, kept, leaked)
+
+    def test_an_undone_takeover_is_reviewed(self) -> None:
+        original = self.begin(self.node())
+        kept, leaked = (add_key(original, "users", name=x) for x in ("kept", "leaked"))
+        self.ship(original, "early")
+        original.kill()
+        successor = self.node(*self.restore_as("takeover"))
+        self.assertEqual(self.texts(successor), ["early"])
+        successor.ctl("key", "remove", "shop", "leaked")
+        self.ship(successor, "later")
+        self.assertFalse(successor.ctl("backup", "review")["pending"])
+        successor.kill()
+        shutil.rmtree(f"{self.target}/fenced")
+        original.start()
+        wait_for(lambda: metric(original, "parley_restore_unreviewed"))
+        wait_for(lambda: list(pathlib.Path(self.target).glob("reviews/0*")))
+        self.assert_revokes(original, kept, leaked)
+
     def test_lost_scopes_webhooks_and_the_states_of_tenants_are_revoked(self) -> None:
         original = self.begin(self.node())
         key = add_key(original, "configure", "users", "rooms")

@@ -354,6 +354,8 @@ int review_restore(const options& how, const backup_words& words) {
     return found != nullptr ? found->facts : facts{};
   };
   auto review = look();
+  for (; find_fact(review, "reading") != nullptr; review = look())
+    std::this_thread::sleep_for(limits::takeover_noticed_within);
   auto is_pending = !review.empty();
   if (is_pending && (words.revoke || words.accept)) {
     auto decision = words.revoke ? verb::revoke_access : verb::keep_access;
@@ -392,8 +394,8 @@ int take_over(const options& how, const backup_words& words) {
       " one exit"
       " and cannot start again. Webhooks, push apps and the schedule of backups resume here.\n"
       "Everything that the other one has written since that backup is lost, and the keys and"
-      " passwords that it has revoked work again. To keep what it has shipped, restore into an"
-      " empty directory with --restore-as takeover instead.\n",
+      " passwords that it has revoked work again until parleyctl backup review --revoke. To keep"
+      " what it has shipped, restore into an empty directory with --restore-as takeover instead.\n",
       words.yes);
   node.ask(admin::give_command{admin::every_shard{},
                                change_operations{change_operations::verb::take_over}});
