@@ -375,10 +375,17 @@ void room::take_while_ending(room_event& x) {
   if (auto given = std::get_if<command>(&x))
     state_.out->outcomes.push_back({given->ticket, rare().end.refusal()});
   if (auto asked = std::get_if<requests>(&x))
-    for (auto& item : asked->items)
-      state_.out->answer(
-        asked->from->session, item.number,
-        wire::encode_answer(item.number, rare().end.answer_to(*asked->from, item)));
+    for (auto& item : asked->items) {
+      waiting_request waiting{asked->from, std::move(item)};
+      if (auto number = waiting.what.number; state_.committed_head == state_.head)
+        state_.out->answer(
+          asked->from->session, number,
+          wire::encode_answer(number, rare().end.answer_to(*asked->from, waiting.what)));
+      else if (failed())
+        log_.refuse(waiting, state_.failure);
+      else
+        backlog_.push_back(std::move(waiting)); // A crash could still undo the deletion.
+    }
   run();
 }
 

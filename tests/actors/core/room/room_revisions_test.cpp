@@ -168,6 +168,18 @@ BOOST_AUTO_TEST_CASE(a_service_edits_for_ever_and_a_recall_erases_every_version)
       BOOST_TEST((one.digest == 0u || one.seq == seq + 31));
 }
 
+BOOST_AUTO_TEST_CASE(nobody_learns_of_a_deletion_before_it_is_durable) {
+  rules.format = 13;
+  rules.backends = quiet = true;
+  api_keys["shop"] = scope::rooms | scope::users;
+  holds_commits = true;
+  say("shop", wire::delete_conversation{id});
+  auto read = say("bob", wire::read_history{id, 1, 0, 0});
+  BOOST_TEST(!answers.contains(read));
+  release_commits();
+  BOOST_TEST(std::get<wire::error>(answer_to(read)).code == ec::unknown_conversation);
+}
+
 BOOST_AUTO_TEST_CASE(a_recall_leaves_nothing_that_tells_what_was_said) {
   rules.search = rules.forget_digests = true;
   wake();
