@@ -183,7 +183,9 @@ void alert_sender::send(attempt x, const wire::message* shown, const push_sender
   auto content = shown != nullptr ? wire::content_of(*shown) : nullptr;
   if (shown != nullptr && content == nullptr)
     job.kind = push_kind::deleted;
-  job.since = content != nullptr ? shown->time : job.since;
+  auto replaces_newer = now != nullptr && job.seq < now->highest; // Such as a recalled message.
+  if (content != nullptr && !replaces_newer)
+    job.since = shown->time;
   job.expires = expiry_of(job.kind, job.since);
   auto token = tokens_.token_for(x.device, job.kind);
   if (token == nullptr || now == nullptr || job.expires <= state_.now.trusted())

@@ -28,7 +28,9 @@ void push_notes::note_message(const origin& from, const wire::content& x) {
   }
   if (!is_limited::push(room_) || (x.extra && x.extra->mention_all))
     plan(seq, now);
-  else if (!online_.has(from.user)) // Writing counts as reading, and the inbox is not told of it.
+  // Writing counts as reading, and the inbox is not told of it. In a large room its next review may
+  // not reach back to this message.
+  if (room_.members.size() > limits::notified_members && !online_.has(from.user))
     put({.seq = seq, .due = now, .users = {from.user}});
 }
 

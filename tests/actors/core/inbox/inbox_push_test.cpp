@@ -357,6 +357,24 @@ BOOST_AUTO_TEST_CASE(an_inbox_that_only_a_fan_out_wakes_does_not_wait_for_furthe
   BOOST_TEST(inbox->idle(now));
 }
 
+BOOST_AUTO_TEST_CASE(a_recalled_mention_is_replaced_even_by_one_that_is_days_old) {
+  bob_writes("old", {.mentions = {"ada"}}, true);
+  answer();
+  pass(48h);
+  while (head < 40)
+    bob_writes("chatter", {}, true);
+  bob_writes("wrong", {.mentions = {"ada"}}, true);
+  answer();
+  put(keys::mention(club, ada, head), {});
+  put(keys::message(club, head),
+      wire::encode_answer(
+        0, wire::message{
+             club, head, head, now.wall, user_of("bob"), "bob", {}, head, wire::tombstone{}}));
+  step(inbox_event{missed_messages{club, 99, {.due = now.wall, .crowded = true}}});
+  auto job = answer();
+  BOOST_TEST((job.seq == 1u && job.badge == 1u && !job.sounds));
+}
+
 BOOST_AUTO_TEST_CASE(quiet_hours_take_the_sound_and_postpone_nothing) {
   BOOST_TEST(asks(laptop, wire::quiet_hours{"22:00", "23:00", "UTC"}) == ec::none);
   restart();

@@ -125,6 +125,9 @@ BOOST_AUTO_TEST_CASE(a_crowded_room_notes_only_the_mentioned_and_a_sender_who_is
   BOOST_TEST((named(notes_within(1min)) == users{bob}));
   write("u3", "words");
   BOOST_TEST((named(notes_within(1min)) == users{user_of("u3")}));
+  say("ada", wire::invite{id, {"service"}});
+  say("service", text("service", "listen", {.mention_all = true}));
+  BOOST_TEST((named(notes_within(0s)) == users{user_of("service")}));
 }
 
 BOOST_AUTO_TEST_CASE(a_mention_of_all_and_its_end_are_fanned_out_once_all_nodes_can) {
