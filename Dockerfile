@@ -7,7 +7,8 @@
 ARG BASE=debian:12
 
 # Compiles on the builder's own processor, also for the other architecture.
-FROM --platform=$BUILDPLATFORM $BASE AS compiler
+# Buildah 1.28 has no BUILDPLATFORM here, and calls it local.
+FROM --platform=${BUILDPLATFORM:-local} $BASE AS compiler
 ARG TARGETARCH
 ENV PARLEY_ARCH=$TARGETARCH LANG=C.UTF-8
 WORKDIR /parley
@@ -22,9 +23,11 @@ FROM compiler AS check
 COPY tools/checks/packages.txt tools/checks/
 RUN tools/install-packages tools/checks/packages.txt
 
-FROM compiler AS server
+FROM compiler AS packager
 COPY packaging/packages.txt packaging/
 RUN tools/install-packages packaging/packages.txt
+
+FROM packager AS server
 COPY . .
 # For --version, because the history is not copied.
 ARG PARLEY_COMMIT
