@@ -4,20 +4,25 @@
 set -eu
 cd "$(dirname "$0")/../.."
 tools/install-packages buildah containernetworking-plugins iproute2 iptables mmdebstrap nodejs npm \
-  podman python3-venv runc skopeo umoci
+  podman python3-venv runc skopeo slirp4netns umoci
 PARLEY_BASE_IMAGE=$(tests/packaging/base_image.sh "$(dpkg --print-architecture)")
-export PARLEY_BASE_IMAGE BUILDAH_ISOLATION=chroot
+export PARLEY_BASE_IMAGE BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker # One format shares its layers.
 out=$PWD/build-roots/containers
 image=parley:$(sed -n '1s/.*(\(.*\)).*/\1/p' packaging/debian/changelog)
 
-build() {
-  buildah build --layers --format docker --pull-never --build-arg BASE="$PARLEY_BASE_IMAGE" "$@" .
-}
-
 rm -rf "$out/packages" "$out/image.tar"
 mkdir -p "$out/clone"
-build --tag "$image"
-build --target packages --output "$out/packages"
+
+# Podman's bridge would change this system's firewall, and its default limits may exceed ours.
+export CONTAINERS_CONF="$out/containers.conf"
+cat >"$CONTAINERS_CONF" <<END
+[containers]
+netns = "slirp4netns"
+default_ulimits = ["nofile=16384:16384", "nproc=16384:16384"]
+END
+
+tests/packaging/dockerfile.sh --tag "$image"
+tests/packaging/dockerfile.sh --target packages --output "$out/packages"
 
 echo '== The image behaves like that of image.py'
 podman save --quiet --output "$out/image.tar" "$image"
