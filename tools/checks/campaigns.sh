@@ -8,6 +8,7 @@
 #                                                firefox, delays, operating, mls, zones
 #   sudo tools/checks/campaigns.sh release       the packages; it runs only when it is named
 #   sudo tools/checks/campaigns.sh containers    the Dockerfile, and ./run in a container; likewise
+#   sudo tools/checks/campaigns.sh arm64         the cross build, under emulation; likewise
 #
 # A group that fails leaves its output and its nodes' logs in build/campaigns.
 set -eu
@@ -168,7 +169,7 @@ fi
 case ${1-} in
   nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls | zones) "$1" ;;
   operating) tools/checks/operating.sh ;;
-  containers) tests/packaging/containers.sh ;;
+  containers | arm64) "tests/packaging/$1.sh" ;;
   release) packaging/release.sh ;;
   '') echo clusters processes nodes sdks firefox delays fuzzers operating mls zones |
     xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;

@@ -15,7 +15,8 @@ for kind; do
       flake8 --config tools/setup.cfg || status=1
       mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/examples/slack \
         web/examples/webhooks tests/lint tests/packaging/server_test.py \
-        tests/packaging/run_test.py tests/packaging/old_glibc_test.py tests/web || status=1
+        tests/packaging/run_test.py tests/packaging/old_glibc_test.py \
+        tests/packaging/mixed_cluster.py tests/web || status=1
       ;;
     shell)
       shellcheck packaging/debian/*.config packaging/debian/*.post* || status=1
