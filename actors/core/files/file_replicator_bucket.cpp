@@ -258,10 +258,13 @@ void file_replicator::on_swept(const bucket_job& ended) {
   auto& last = surveys_[ended.shard.value];
   std::vector<missing_file> lost;
   for (auto& file : ended.missing)
-    if (files_.has(file))
+    if (files_.has(file)) {
       cache_.forget(file);
-    else
+      hurry_ = buckets; // This may be its only copy.
+      sweep_at_ = now_.steady;
+    } else {
       lost.push_back({file, ended.shard});
+    }
   if ((ended.result.ok() || !lost.empty())
       && std::exchange(last.lost, lost.size()) != lost.size()) {
     lost.resize(std::min<size_t>(lost.size(), limits::lost_files_logged));

@@ -229,6 +229,7 @@ bool file_replicator::read_content(const file_ref& file, uint64_t offset, std::s
   if (done.code == ec::file_damaged) {
     out_->damaged.push_back(done.text);
     hurry_ = std::max(hurry_, 1u);
+    sweep_at_ = now_.steady;
     next_bucket_ = static_cast<unsigned char>(file.hash[0]);
   }
   return done.ok();
