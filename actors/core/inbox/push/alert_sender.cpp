@@ -58,6 +58,7 @@ std::chrono::microseconds alert_sender::deadline() const {
 
 void alert_sender::forget_rates() {
   pace_ = device_pace{push_rate};
+  tokens_.reset_collapsible();
 }
 
 /// Each device gets a ring first, then what needs a sound, and of equals the oldest.

@@ -56,6 +56,9 @@ public:
   /// Stores that FCM has accepted such a notification.
   void count_collapsible(device_id device);
 
+  /// Gives each device its whole burst again.
+  void reset_collapsible();
+
   /// Returns from when on the limit allows the notification.
   time_us allowed_from(device_id device, push_kind kind) const;
 

@@ -2,6 +2,7 @@
 #include "schema/limits/push_providers.hpp"
 
 #include <algorithm>
+#include <utility>
 
 // FCM holds back notification messages over its rate and keeps only the last. So they wait in the
 // alert_book, where each conversation keeps its own. The token bucket of a device is stored, so
@@ -30,6 +31,14 @@ void push_tokens::count_collapsible(device_id device) {
   of->fcm_refilled_at =
     std::clamp(of->fcm_refilled_at + fcm_interval, now + fcm_interval, now + fcm_refill_time);
   write(any());
+}
+
+void push_tokens::reset_collapsible() {
+  auto has_changed = false;
+  for (auto& x : row_.devices)
+    has_changed |= std::exchange(x.fcm_refilled_at, 0) != 0;
+  if (has_changed && !state_.writes_fail)
+    write(any());
 }
 
 time_us push_tokens::allowed_from(device_id device, push_kind kind) const {
