@@ -2621,8 +2621,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     finished @2 :Int64 $optional;
     # The time at which the last node had purged its disk.
     retainedBy @3 :List(Text) $sparse $optional;
-    # What still had data of the user then: `evidence` of a case, or `events` that wait for a
-    # webhook or a feed.
+    # The places that still had data of the user then: `evidence` of a case, or `events` that wait
+    # for a webhook or a feed.
 
     enum State $json("ErasureState") {
       # An erasure is pending until every node has purged its disk.

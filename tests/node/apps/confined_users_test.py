@@ -34,7 +34,8 @@ def requests_about(name: str, room: str) -> Iterator[tuple[str, Any]]:
             tail = "&".join(f"{x}={y}" for x, y in values.items() if x in query)
             for change in CONTACT_CHANGES if "{change}" in path else ("",):
                 target = path.format(name=user, member=user, conversation=user, room=room, seq=1,
-                                     change=change, annotation="label", scheduled=1)
+                                     change=change, annotation="label", scheduled=1,
+                                     sha256="00" * 32)
                 target = target.removeprefix("/v1/")
                 yield f"{method.upper()} {target}{tail and '?' + tail}", body
     yield "POST messages", {"to": [user], "text": "hi"}

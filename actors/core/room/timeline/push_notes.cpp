@@ -29,7 +29,7 @@ void push_notes::note_message(const origin& from, const wire::content& x) {
   if (!is_limited::push(room_) || (x.extra && x.extra->mention_all))
     plan(seq, now);
   // Writing counts as reading, and the inbox is not told of it. In a large room its next review may
-  // not reach back to this message.
+  // not read back as far as this message.
   if (room_.members.size() > limits::notified_members && !online_.has(from.user))
     put({.seq = seq, .due = now, .users = {from.user}});
 }

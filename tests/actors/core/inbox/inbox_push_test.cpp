@@ -360,11 +360,11 @@ BOOST_AUTO_TEST_CASE(an_inbox_that_only_a_fan_out_wakes_does_not_wait_for_furthe
 BOOST_AUTO_TEST_CASE(a_recalled_mention_is_replaced_even_by_one_that_is_days_old) {
   bob_writes("old", {.mentions = {"ada"}}, true);
   answer();
-  pass(48h);
   while (head < 40)
     bob_writes("chatter", {}, true);
   bob_writes("wrong", {.mentions = {"ada"}}, true);
   answer();
+  pass(48h);
   put(keys::mention(club, ada, head), {});
   put(keys::message(club, head),
       wire::encode_answer(

@@ -1515,7 +1515,10 @@ export type Erasure = {
   requested: Time;
   /** The time at which the last node had purged its disk. */
   finished?: Time;
-  /** What still had data of the user then: `evidence` of a case, or `events` that wait for a webhook or a feed. */
+  /**
+   * The places that still had data of the user then: `evidence` of a case, or `events` that wait for a webhook or a
+   * feed.
+   */
   retained_by?: string[];
 };
 

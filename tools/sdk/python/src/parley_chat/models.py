@@ -1190,8 +1190,8 @@ class Erasure(Model):
     finished: int | None = None
     """The time at which the last node had purged its disk."""
     retained_by: list[str] | None = None
-    """What still had data of the user then: `evidence` of a case, or `events` that wait for a
-    webhook or a feed."""
+    """The places that still had data of the user then: `evidence` of a case, or `events` that
+    wait for a webhook or a feed."""
 
 
 class Error(Model):

@@ -1889,8 +1889,8 @@ data class Erasure(
     /** The time at which the last node had purged its disk. */
     val finished: Long? = null,
     /**
-     * What still had data of the user then: `evidence` of a case, or `events` that wait for a webhook or a
-     * feed.
+     * The places that still had data of the user then: `evidence` of a case, or `events` that wait for a
+     * webhook or a feed.
      */
     @SerialName("retained_by") val retainedBy: List<String>? = null,
 )
