@@ -108,7 +108,7 @@ struct origin {
 };
 
 /// The sender() of a quiet origin without a device. Only a scheduled message has it, and its
-/// counter is the id under which it was scheduled.
+/// counter is derived from its scheduled id and its due time.
 inline constexpr device_id scheduler_device{~uint64_t{0}};
 
 /// What the node does in somebody's name, without a connection.
