@@ -1,5 +1,7 @@
 #pragma once
 
+#include "schema/limits/disk.hpp"
+
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -21,10 +23,12 @@ public:
       longest_.store(took, std::memory_order_relaxed);
   }
 
-  /// Returns the time of the longest write since the last call, also of one that still runs.
+  /// Returns the time of the longest write since the last call. One that still runs counts once it
+  /// is slow.
   time take_longest_write(time now) noexcept {
     auto began = began_.load();
-    return std::max(longest_.exchange({}), began == time{} ? time{} : now - began);
+    auto is_slow = began != time{} && now - began >= limits::slow_write;
+    return std::max(longest_.exchange({}), is_slow ? now - began : time{});
   }
 
   /// When a timer wakes the journal's thread for the appends that may wait.

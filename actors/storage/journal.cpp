@@ -54,8 +54,18 @@ void journal_state::add(append& x) {
 void journal_state::flush_soon(std::chrono::microseconds sent_at) {
   if (!awaited_ || oldest_.count() == 0) // A replica's own rows have no time.
     oldest_ = sent_at;
-  if (!std::exchange(awaited_, true))
+  awaited_ = true;
+  if (!std::exchange(flush_is_queued_, true))
     self->send(self, caf::unit);
+}
+
+/// Timers leave the batch to a flush that is queued. Each further flush in the mailbox would split
+/// the waiting appends, and add one sync to their latency.
+void journal_state::on_flush_request() {
+  if (self->current_sender() == self->ctrl())
+    flush_is_queued_ = false;
+  if (!flush_is_queued_)
+    flush();
 }
 
 void journal_state::flush_late() {
@@ -65,7 +75,7 @@ void journal_state::flush_late() {
   if (now < flushes_at_)
     return;
   flushes_at_ = now + limits::lazy_append_waits;
-  self->delayed_send(self, limits::lazy_append_waits, caf::unit);
+  caf::delayed_anon_send(journal_actor{self}, limits::lazy_append_waits, caf::unit);
 }
 
 bool journal_state::idle() const noexcept {
@@ -223,7 +233,7 @@ journal_actor::behavior_type journal(self_of<journal_actor, journal_state> self,
       if (auto asker = caf::actor_cast<shard_actor>(self->current_sender()))
         self->send(asker, fenced{x.writer});
     },
-    [](auto self, caf::unit_t) { self->state.flush(); },
+    [](auto self, caf::unit_t) { self->state.on_flush_request(); },
     [](auto self, const command& x) {
       answer_query(self, outcome{x.ticket, ec::none, self->state.describe()});
     });

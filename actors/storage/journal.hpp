@@ -36,7 +36,7 @@ struct journal_state {
 
   void add(append& x);
   void refuse_from_now_on(writer_id writer);
-  void flush();
+  void on_flush_request();
   facts describe() const;
 
   journal_actor::pointer self;
@@ -55,6 +55,7 @@ private:
 
   void flush_soon(std::chrono::microseconds sent_at);
   void flush_late();
+  void flush();
   status write_behind() const;
   status write(std::span<const effect> batch, store::space from) const;
   void write_what_frees();
@@ -68,6 +69,7 @@ private:
   std::vector<effect> behind_;
   std::vector<std::pair<writer_id, size_t>> freeing_; ///< The effects of `batch_` that free space.
   size_t batch_bytes_ = 0;
+  bool flush_is_queued_ = false;           ///< The mailbox has the journal's message to itself.
   bool expires_rows_ = false;              ///< The batch lets compactions drop rows.
   bool awaited_ = false;                   ///< The batch has an append that is not lazy.
   std::chrono::microseconds oldest_{};     ///< When that was sent, if somebody measures.

@@ -49,6 +49,25 @@ BOOST_AUTO_TEST_CASE(writes_what_came_together_in_one_batch) {
   BOOST_TEST((answers[0].code == ec::none));
 }
 
+BOOST_AUTO_TEST_CASE(one_sync_covers_all_appends_that_wait_even_between_timers) {
+  journal_watch watch;
+  for (uint64_t i = 1; i <= 5; ++i) {
+    append_row(1, i);
+    watch.look(dir->journal);
+  }
+  run();
+  BOOST_TEST(disk->writes() == 1u);
+  BOOST_TEST(disk->rows() == 5u);
+}
+
+BOOST_AUTO_TEST_CASE(a_write_that_has_just_begun_does_not_count_as_a_quick_one) {
+  using namespace std::chrono_literals;
+  auto& gauges = dir->journal_gauges;
+  gauges.begin_write(10s);
+  BOOST_TEST(gauges.take_longest_write(10s + 1ms).count() == 0);
+  BOOST_TEST((gauges.take_longest_write(11s) == 1s));
+}
+
 BOOST_AUTO_TEST_CASE(shows_what_is_written_behind_and_leaves_it_to_the_log) {
   append x{shard_id{0}, 1, writer_id{1}, 1, {}};
   x.what.put(keys::applied({0}), record::encode(record::counter{7}));
