@@ -29,17 +29,19 @@ std::vector<frame> messages_of(const frame& row) {
   return result;
 }
 
-bool edits_unseen(const frame& bytes, const history_view& reader) {
-  auto found = sees_all_from(reader, 1) ? std::nullopt : wire::decode_server(bytes);
+bool edits_unseen(const frame& bytes, const history_view& reader, seq_t first_kept) {
+  auto found =
+    first_kept <= 1 && sees_all_from(reader, 1) ? std::nullopt : wire::decode_server(bytes);
   auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
   auto change = message != nullptr ? std::get_if<wire::revision>(&message->body) : nullptr;
   return change != nullptr && change->kind == wire::revision_kind::edit
-         && !is_in_stay(reader, change->target);
+         && (change->target < first_kept || !is_in_stay(reader, change->target));
 }
 
-frame without_unseen_edit(const frame& bytes, const history_view& reader) {
-  return edits_unseen(bytes, reader) ? tombstone_of(bytes, {wire::tombstone_kind::hidden, 0})
-                                     : bytes;
+frame without_unseen_edit(const frame& bytes, const history_view& reader, seq_t first_kept) {
+  return edits_unseen(bytes, reader, first_kept)
+           ? tombstone_of(bytes, {wire::tombstone_kind::hidden, 0})
+           : bytes;
 }
 
 frame present(const frame& bytes, const record::revised& now, const frame& last_edit,

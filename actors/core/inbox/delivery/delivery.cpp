@@ -26,7 +26,7 @@ bool has_edit_outside_stays(const list_entry& x, const burst& news) {
   auto before = x.head + 1 == news.messages.front().seq ? x.head_ordinal : UINT64_MAX;
   return std::ranges::any_of(news.messages, [&](const stored_message& y) {
     auto is_new_message = std::exchange(before, y.ordinal) < y.ordinal;
-    return !is_new_message && edits_unseen(y.bytes, history_view::of_member(x.box, 0));
+    return !is_new_message && edits_unseen(y.bytes, history_view::of_member(x.box, 0), x.first);
   });
 }
 
@@ -231,7 +231,7 @@ void delivery::take_page(const loading_page& page, const rows& x) {
     auto& message = std::get<wire::message>(stored->body);
     offer(*to, page.conversation, known, p,
           {message.seq, message.ordinal, message.time, message.sender, message.device,
-           message.counter, without_unseen_edit(row.value, view)},
+           message.counter, without_unseen_edit(row.value, view, known.first)},
           x.results[0].size());
   }
   auto moved = p.sent != page.sent || known.first != first;

@@ -163,8 +163,8 @@ private:
         auto& last = found.last[0].value;
         if (!found.hidden.empty())
           last = tombstone_of(last, {wire::tombstone_kind::hidden, 0});
-        else if (x.entry.box.joined > 1)
-          last = without_unseen_edit(last, view_of(x.entry, found.room));
+        else if (x.entry.box.joined > 1 || x.entry.first > 1)
+          last = without_unseen_edit(last, view_of(x.entry, found.room), x.entry.first);
         shown.last = last.bytes();
       }
       shown.preview = x.preview.bytes();

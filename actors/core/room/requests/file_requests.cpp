@@ -83,8 +83,9 @@ void file_requests::find_file(const waiting_request& x, place at,
   reads_.load_for(
     x, {{keys::messages(room_.id, seq, seq)}, {keys::hidden(room_.id, x.from->user, seq, seq)}},
     [this, x, at, then = std::move(then)](const rows& found) {
-      auto is_shown = !found.results[0].empty() && found.results[1].empty()
-                      && !edits_unseen(found.results[0][0].value, room_.view_of(*x.from));
+      auto is_shown =
+        !found.results[0].empty() && found.results[1].empty()
+        && !edits_unseen(found.results[0][0].value, room_.view_of(*x.from), room_.first());
       auto stored = is_shown ? wire::decode_server(found.results[0][0].value) : std::nullopt;
       auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
       auto content = message != nullptr ? content_of(*message) : nullptr;

@@ -67,7 +67,7 @@ void presenter::present_rows(const waiting_request& x, const stored_page& page, 
   };
   for (size_t edited = 0; auto& stored : page.messages) {
     auto seq = keys::seq_at_end(stored.key.bytes());
-    item next{{stored.key, without_unseen_edit(stored.value, view)}};
+    item next{{stored.key, without_unseen_edit(stored.value, view, room_.first())}};
     if (auto at = changed.find(seq); at != changed.end())
       next.now = std::move(at->second);
     if (hidden.contains(seq)) {

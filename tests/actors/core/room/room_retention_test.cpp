@@ -96,6 +96,18 @@ BOOST_AUTO_TEST_CASE(of_a_limited_number_the_last_ones_stay) {
   BOOST_TEST(page().head == 21u);
 }
 
+BOOST_AUTO_TEST_CASE(a_newer_edit_does_not_reveal_a_deleted_message) {
+  keep({0, 1});
+  auto kept = write_more(2);
+  for (auto seq : {kept - 1, kept})
+    ask("ada", change("ada", {seq, wire::revision_kind::edit, {{}, "edited"}}));
+  look();
+  auto records = history("bob");
+  BOOST_REQUIRE(records.size() == 3u);
+  BOOST_TEST(std::holds_alternative<wire::tombstone>(records[1].body));
+  BOOST_TEST(std::holds_alternative<wire::revision>(records[2].body));
+}
+
 BOOST_AUTO_TEST_CASE(reactions_push_out_no_message) {
   keep({0, 5});
   auto last = write_more(5);
