@@ -286,6 +286,7 @@ struct PresenceNote $rule("has_known_values") {
   watches @6 :Bool;
   tenant @7 :Text $sparse;
   tooManyWatchers @8 :Bool;
+  shardIsFull @9 :Bool;
 
   enum Kind {
     greet @0;

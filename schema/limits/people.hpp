@@ -51,7 +51,7 @@ inline constexpr size_t watched_per_device = 256;
 inline constexpr size_t watchers_per_user = 1024;
 
 /// Watchers that a shard remembers for users who sleep, 24 bytes each: a crowd that
-/// watches strangers costs a node no more than 100 MiB.
+/// watches strangers costs a node no more than 100 MiB. Further ones get `too_many_watchers`.
 inline constexpr size_t watchers_per_shard = 64 << 10;
 
 /// A request to be a contact that was not answered is over: who did not in a month

@@ -508,6 +508,7 @@ struct presence_note {
   bool watches = false;
   std::string tenant{};           ///< That of the user who asks.
   bool too_many_watchers = false; ///< The receiver will not be sent changes.
+  bool shard_is_full = false;     ///< The receiver's shard could not remember this watcher.
 };
 
 /// Answers a hash_job.

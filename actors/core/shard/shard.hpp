@@ -540,7 +540,7 @@ private:
     }
   }
 
-  bool passes(user_id to, const presence_note& x) {
+  bool passes(user_id to, presence_note& x) {
     actions out;
     auto result = watchers_.pass(to, x, inboxes_.find(to) != nullptr, route_.epoch(), out);
     if (!out.inboxes.empty())

@@ -6,11 +6,11 @@
 
 namespace parley::core {
 
-bool watchers::pass(user_id to, const presence_note& x, bool awake, uint64_t epoch, actions& out) {
+bool watchers::pass(user_id to, presence_note& x, bool awake, uint64_t epoch, actions& out) {
   if (!x.watches)
     forget(to, x);
   else if (x.kind == note_kind::ask)
-    remember(to, x);
+    x.shard_is_full = !remember(to, x);
   if (awake)
     return true;
   if (x.kind == note_kind::tell)
@@ -19,19 +19,20 @@ bool watchers::pass(user_id to, const presence_note& x, bool awake, uint64_t epo
   return x.kind == note_kind::ask;
 }
 
-void watchers::remember(user_id of, const presence_note& x) {
+bool watchers::remember(user_id of, const presence_note& x) {
   auto known = watchers_.find(of);
   if (known != watchers_.end())
     for (auto& y : known->second)
       if (y.user == x.user) {
         y.epoch = std::max(y.epoch, x.epoch);
-        return;
+        return true;
       }
   auto full = known != watchers_.end() && known->second.size() == limits::watchers_per_user;
   if (full || count_ == limits::watchers_per_shard)
-    return;
+    return false;
   watchers_[of].push_back({x.user, x.epoch});
   ++count_;
+  return true;
 }
 
 void watchers::forget(user_id of, const presence_note& x) {

@@ -13,8 +13,8 @@ namespace parley::core {
 class watchers {
 public:
   /// A note comes for `to`. Whether the inbox gets it, and wakes for it if it sleeps.
-  [[nodiscard]] bool pass(user_id to, const presence_note& x, bool awake, uint64_t epoch,
-                          actions& out);
+  /// Sets `shard_is_full` in the note.
+  [[nodiscard]] bool pass(user_id to, presence_note& x, bool awake, uint64_t epoch, actions& out);
 
   /// What the inbox of `x` is told when it wakes.
   std::vector<presence_note> of(user_id x) const;
@@ -33,7 +33,7 @@ private:
     uint64_t epoch;
   };
 
-  void remember(user_id of, const presence_note& x);
+  bool remember(user_id of, const presence_note& x);
   void forget(user_id of, const presence_note& x);
 
   std::unordered_map<user_id, std::vector<watcher>> watchers_;

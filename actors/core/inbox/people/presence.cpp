@@ -60,14 +60,15 @@ void presence::tell() {
   }
 }
 
-void presence::write_note(const acquaintance& to, note_kind kind) {
+void presence::write_note(const acquaintance& to, note_kind kind, bool shard_is_full) {
   presence_note x{.kind = kind, .user = state_.id, .epoch = state_.epoch};
   if (state_.account)
     x.name = state_.account->name;
   if (to.may_see(state_.visibility())) {
     x.state = pace_.told();
     x.last_seen = last_seen();
-    x.too_many_watchers = !to.told && !to.contact && !people_.has_space_for_stranger();
+    x.too_many_watchers =
+      !to.contact && (shard_is_full || (!to.told && !people_.has_space_for_stranger()));
   } else if (to.blocked && state_.visibility() != wire::visibility::nobody) {
     x.last_seen = to.seen;
   }
@@ -216,7 +217,7 @@ void presence::on(const presence_note& x) {
                  && std::any_of(state_.devices.begin(), state_.devices.end(),
                                 [](auto& y) { return !y.cut_off; });
     if ((x.kind == note_kind::greet || x.kind == note_kind::ask) && !comes)
-      write_note(known, note_kind::answer);
+      write_note(known, note_kind::answer, x.shard_is_full);
     else if (x.kind == note_kind::tell && !(present() && known.watched()))
       write_note(known, note_kind::unwanted);
   }

@@ -100,7 +100,7 @@ private:
 
   // How the user is.
   void tell();
-  void write_note(const acquaintance& to, note_kind kind);
+  void write_note(const acquaintance& to, note_kind kind, bool shard_is_full = false);
   bool present() const noexcept;
   time_us last_seen() const noexcept;
   void change_visibility(const waiting_request& x, wire::visibility to);

@@ -134,4 +134,14 @@ BOOST_AUTO_TEST_CASE(a_watcher_beyond_the_limit_learns_that_no_changes_follow) {
   BOOST_TEST(ask(come("eve"), {"ada"}, wish::watch).at(0) == "ada online, too many watchers");
 }
 
+BOOST_AUTO_TEST_CASE(a_watcher_for_whom_the_shard_has_no_space_learns_that_too) {
+  show_to(come("ada"), wire::visibility::everyone);
+  actions unused;
+  presence_note watch{.kind = note_kind::ask, .user = {7, 7}, .watches = true};
+  for (uint64_t i = 0; i < 65'535; ++i)
+    (void)watchers[shard_of(user_of("ada")).value].pass({3, i}, watch, false, epoch, unused);
+  BOOST_TEST(ask(come("bob"), {"ada"}, wish::watch).at(0) == "ada online");
+  BOOST_TEST(ask(come("eve"), {"ada"}, wish::watch).at(0) == "ada online, too many watchers");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -19,8 +19,11 @@ struct fixture {
 
   bool pass(note_kind kind, bool watches, bool awake = false, uint64_t epoch = 3,
             user_id from = bob) {
-    return known.pass(ada, {.kind = kind, .user = from, .epoch = epoch, .watches = watches}, awake,
-                      5, out);
+    return pass_to(ada, {.kind = kind, .user = from, .epoch = epoch, .watches = watches}, awake);
+  }
+
+  bool pass_to(user_id to, presence_note x, bool awake) {
+    return known.pass(to, x, awake, 5, out);
   }
 };
 
@@ -86,11 +89,10 @@ BOOST_AUTO_TEST_CASE(watchers_of_one_user_have_an_end) {
 
 BOOST_AUTO_TEST_CASE(watchers_of_a_shard_have_an_end_and_room_comes_back) {
   for (uint64_t i = 0; i < limits::watchers_per_shard; ++i)
-    (void)known.pass({3, i}, {.kind = note_kind::ask, .user = bob, .epoch = 3, .watches = true},
-                     false, 5, out);
+    pass_to({3, i}, {.kind = note_kind::ask, .user = bob, .epoch = 3, .watches = true}, false);
   pass(note_kind::ask, true);
   BOOST_TEST(known.of(ada).empty());
-  (void)known.pass({3, 0}, {.kind = note_kind::tell, .user = bob, .epoch = 3}, true, 5, out);
+  pass_to({3, 0}, {.kind = note_kind::tell, .user = bob, .epoch = 3}, true);
   pass(note_kind::ask, true);
   BOOST_TEST(known.of(ada).size() == 1u);
 }
