@@ -1,6 +1,5 @@
 #include "node/fence_watch.hpp"
 
-#include "actors/core/settings/operations_changes.hpp"
 #include "node/ask_node.hpp"
 #include "node/backup/end_if_fenced.hpp"
 #include "persistence/backup/cluster/access_review.hpp"
@@ -96,7 +95,7 @@ void fence_watch::take_over(const standing& self, const std::stop_token& stop) {
   auto waits = false;
   auto done = fence_others(self, waits);
   end_if_fenced(done);
-  if (done.ok() && !began_as_takeover_)
+  if (done.ok() && dir_->operations().takeover.needs_review)
     waits = !review_takeover(self).ok();
   if (waits || stop.stop_requested())
     return;
@@ -155,9 +154,9 @@ status fence_watch::request_review(const std::vector<rollback>& rollbacks) const
   if (!endpoint)
     return {ec::retry, "the node is still starting"};
   for (auto& x : rollbacks) {
-    auto bytes =
-      ask_node(endpoint, admin::give_command{admin::every_shard{}, core::request_for_review(x)},
-               {"this node", admin::key_kind::node});
+    change_operations request{.what = change_operations::verb::request_review, .to_review = x};
+    auto bytes = ask_node(endpoint, admin::give_command{admin::every_shard{}, request},
+                          {"this node", admin::key_kind::node});
     if (auto reply = admin::decode_reply(bytes);
         !reply || !std::holds_alternative<facts>(reply->body))
       return {ec::retry, "shard 0 does not answer"};

@@ -43,8 +43,7 @@ private:
   directory_ptr dir_;
   kept_target kept_;
   fence_check check_{{}};
-  bool began_as_takeover_ = dir_->holds_clients; ///< Then the restore has made the review.
-  bool has_checked_undo_ = false;                ///< Since the node leads and reaches the target.
+  bool has_checked_undo_ = false; ///< Since the node leads and reaches the target.
   std::promise<void> looked_;
   std::jthread thread_; ///< It ends before the other members.
 };

@@ -341,6 +341,7 @@ struct Command {
     plan @2 :import "webhook.capnp".BackupPlan;
     backup @3 :import "webhook.capnp".MadeBackup;
     failure @4 :Text $sparse;
+    toReview @5 :import "webhook.capnp".Operations.Rollback $sparse;
 
     enum Verb {
       addOperator @0;
@@ -351,6 +352,7 @@ struct Command {
       takeOver @5;
       noteTakeover @6;
       noteReview @7;
+      requestReview @8;
     }
   }
 

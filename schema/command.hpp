@@ -228,7 +228,8 @@ struct change_operations {
     note_verified,
     take_over,
     note_takeover,
-    note_review
+    note_review,
+    request_review
   };
 
   verb what = verb::add_operator;
@@ -236,6 +237,7 @@ struct change_operations {
   backup_plan plan{};
   made_backup backup{};
   std::string failure{}; ///< Empty: the job that is noted has succeeded.
+  rollback to_review{};
 };
 
 /// To a service: the name and the scopes of the API key with this token.

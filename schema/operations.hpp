@@ -73,6 +73,9 @@ struct takeover {
   std::vector<std::string> paused_apps{};
   backup_plan paused_schedule{};
 
+  /// It was ordered after the restore, whose review lacks what the original has done since.
+  bool needs_review = false;
+
   bool is_under_way() const noexcept {
     return asked && done == 0;
   }

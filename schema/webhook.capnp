@@ -77,6 +77,7 @@ struct Operations {
     pausedWebhooks @3 :List(UInt64) $sparse;
     pausedApps @4 :List(Text) $sparse;
     pausedSchedule @5 :BackupPlan $sparse;
+    needsReview @6 :Bool;
   }
 
   struct Failure {

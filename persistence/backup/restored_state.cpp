@@ -70,6 +70,7 @@ cluster_settings settings_after_restore(cluster_settings before, const restore_f
   own.restored_from = x.time;
   own.takeover.asked = x.choice == restore_as::takeover;
   own.takeover.done = 0;
+  own.takeover.needs_review = false;
   own.takeover.failure.clear();
   return next;
 }

@@ -91,19 +91,7 @@ void note_verified(const made_backup& x, operations& to, time_us now) {
   to.verify_failure = {};
 }
 
-void note_review(const made_backup& x, operations& to) {
-  if (x.time == 0)
-    to.unreviewed.clear();
-  else if (rollback added{x.time, x.verified}; std::ranges::count(to.unreviewed, added) == 0)
-    to.unreviewed.push_back(added);
-}
-
 } // namespace
-
-change_operations request_for_review(const rollback& x) {
-  return {.what = change_operations::verb::note_review,
-          .backup = {.time = x.moment, .verified = x.until}};
-}
 
 ec apply(const change_operations& x, operations& to, time_us now, facts& shown) {
   using verb = change_operations::verb;
@@ -128,7 +116,11 @@ ec apply(const change_operations& x, operations& to, time_us now, facts& shown) 
         to.verify_failure = std::move(failure);
       return ec::none;
     case verb::note_review:
-      note_review(x.backup, to);
+      to.unreviewed.clear();
+      return ec::none;
+    case verb::request_review:
+      if (std::ranges::count(to.unreviewed, x.to_review) == 0)
+        to.unreviewed.push_back(x.to_review);
       return ec::none;
     case verb::take_over:
     case verb::note_takeover:

@@ -8,10 +8,6 @@ namespace parley::core {
 /// `shown` has the fact `reason`. The caller has checked the target of a schedule.
 ec apply(const change_operations& x, operations& to, time_us now, facts& shown);
 
-/// Returns the command that adds a pending review. It is a `note_review` whose backup has the two
-/// times; one without a backup ends all reviews.
-change_operations request_for_review(const rollback& x);
-
 /// Lists the operators without their hashes.
 facts describe_operators(const operations& x);
 

@@ -40,7 +40,8 @@ bool apply_takeover(const change_operations& x, cluster_settings& to, time_us no
     return false;
   if (state.done != 0)
     return true;
-  state.asked = true;
+  if (!std::exchange(state.asked, true))
+    state.needs_review = true;
   state.failure = cut_to(x.failure, limits::backup_failure_bytes);
   if (x.what == verb::note_takeover && x.failure.empty())
     end_takeover(to, now);
