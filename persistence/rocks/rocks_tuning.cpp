@@ -181,7 +181,7 @@ rocksdb::ColumnFamilyOptions tune_rows(const rocks_options& options, size_t fami
   // compactions move their keys alone (docs/decisions/0027).
   x.enable_blob_files = true;
   x.min_blob_size = 1 << 10;
-  x.blob_file_size = 8 << 20;
+  x.blob_file_size = 4 << 20; // A purge rewrites each file that has an erased row.
   x.blob_compression_type = rocksdb::kLZ4Compression;
   x.enable_blob_garbage_collection = true;
   x.blob_garbage_collection_age_cutoff = 0; // Until there is some.
