@@ -271,6 +271,8 @@ struct Conversation $rule("open_implies_access") {
   # The version of the outbox row of a deletion that is under way.
   deleted @59 :Bool;
   # A backend has deleted it, and no message has followed.
+  notifiedUpto @60 :UInt64;
+  # Later messages have notified only by their mentions.
 
   struct Disappearing {
     user @0 :Id;

@@ -431,9 +431,10 @@ struct conversation {
   seq_t files_from = 0;  ///< Messages with files are in the index from here on; 0: none is.
   seq_t terms_from = 0;  ///< No earlier message has a term list; 0: none ever had one.
   recent_revisions recent{};
-  seq_t metered_from = 0; ///< The tenant's usage counts the records from here on; 0: none.
-  uint64_t deletion = 0;  ///< The version of the outbox row of a deletion that is under way.
-  bool deleted = false;   ///< A backend has deleted it, and no message has followed.
+  seq_t metered_from = 0;  ///< The tenant's usage counts the records from here on; 0: none.
+  uint64_t deletion = 0;   ///< The version of the outbox row of a deletion that is under way.
+  bool deleted = false;    ///< A backend has deleted it, and no message has followed.
+  seq_t notified_upto = 0; ///< Later messages have notified only by their mentions.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {

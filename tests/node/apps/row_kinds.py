@@ -127,7 +127,7 @@ FIELDS = {
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
         "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom "
-        "recent meteredFrom deletion deleted"),
+        "recent meteredFrom deletion deleted notifiedUpto"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",

@@ -42,7 +42,7 @@ bool push_notes::takes_ring() {
 }
 
 bool push_notes::removal_concerns_all() {
-  return is_wanted() && (std::exchange(lost_mention_all_, false) || !is_limited::push(room_));
+  return is_wanted() && (std::exchange(lost_one_for_all_, false) || !is_limited::push(room_));
 }
 
 void push_notes::on_recall() {
@@ -55,10 +55,14 @@ void push_notes::on_expiries() {
     plan(room_.head, room_.last_time);
 }
 
+void push_notes::on_message_gone(seq_t seq) {
+  lost_one_for_all_ |= is_wanted() && seq <= room_.conversation->notified_upto;
+}
+
 void push_notes::on_mentions_gone(std::vector<user_id> users) {
   if (!is_wanted() || !is_limited::push(room_))
     return;
-  lost_mention_all_ |= std::ranges::count(users, user_id{}) != 0;
+  lost_one_for_all_ |= std::ranges::count(users, user_id{}) != 0;
   put({.due = room_.now.trusted(), .users = std::move(users)});
 }
 
@@ -89,6 +93,8 @@ void push_notes::write_planned() {
   auto seq = std::exchange(room_.conversation->to_note, 0);
   auto now = room_.now.trusted();
   if (is_wanted()) {
+    if (!is_limited::push(room_))
+      room_.conversation->notified_upto = seq;
     if (room_.members.size() <= limits::notified_members)
       put({.seq = seq, .due = now, .users = members_behind(seq)});
     else if (room_.rules.format >= record::format_with_large_rooms)

@@ -36,6 +36,9 @@ public:
   /// Some messages have disappeared.
   void on_expiries();
 
+  /// The message is gone. It may have notified before the room grew or changed its type.
+  void on_message_gone(seq_t seq);
+
   /// A message with these mentions is gone. An empty id stands for all members.
   void on_mentions_gone(std::vector<user_id> users);
 
@@ -68,7 +71,7 @@ private:
   time_us last_time_ = 0;
   time_us next_note_ = 0; ///< Not before then.
   std::chrono::microseconds next_ring_{};
-  bool lost_mention_all_ = false; ///< From on_mentions_gone() until on_recall() or on_expiries().
+  bool lost_one_for_all_ = false; ///< A message that notified all is gone, and needs a note.
 };
 
 } // namespace parley::core

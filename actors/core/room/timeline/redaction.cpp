@@ -202,6 +202,8 @@ void redaction::mark_gone(seq_t target) {
 void redaction::redact(seq_t target, wire::tombstone left) {
   auto& of = *subjects_.find(target);
   erase_words(target, left);
+  if (of.is == subject::message)
+    notes_.on_message_gone(target);
   mark_gone(target);
   log_.note_revision(target);
   log_.note_row_change();

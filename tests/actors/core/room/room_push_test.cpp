@@ -155,6 +155,22 @@ BOOST_AUTO_TEST_CASE(a_mention_of_all_and_its_end_are_fanned_out_once_all_nodes_
   BOOST_TEST(fan_outs(1min) == 1);
 }
 
+BOOST_AUTO_TEST_CASE(the_recall_of_a_message_that_notified_before_the_room_grew_reaches_all) {
+  rules.format = 13;
+  auto early = write("ada", "words");
+  BOOST_TEST(notes_within(1min).size() == 1u);
+  grow_to(257);
+  auto late = write("ada", "more words");
+  wake();
+  turn_on();
+  auto fan_outs_after_recall = [this](seq_t seq) {
+    say("ada", change("ada", {seq, wire::revision_kind::recall}));
+    return std::ranges::count_if(notes_within(1min), &record::push_note::fan_out);
+  };
+  BOOST_TEST(fan_outs_after_recall(late) == 0);
+  BOOST_TEST(fan_outs_after_recall(early) == 1);
+}
+
 BOOST_AUTO_TEST_CASE(a_ring_is_noted_at_once_but_not_twice_in_a_row_nor_among_many) {
   ring();
   auto all = notes_within(0s);
