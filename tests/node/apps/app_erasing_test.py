@@ -1,6 +1,5 @@
 #!/usr/bin/env python3
 """An app's data leaves the disk when it is erased."""
-import contextlib
 import json
 import os
 import pathlib
@@ -12,6 +11,7 @@ import unittest
 from typing import Any
 
 from app_backend import BACKEND, Requests, add_key
+from disk_files import files_below
 from http_node import BIN, Node
 from webhook_receiver import wait_for
 
@@ -32,10 +32,7 @@ class Erasing(Requests):
 
     def on_disk(self) -> set[str]:
         """Returns the places whose words are in a file."""
-        files = []
-        for path in self.data.rglob("*"):
-            with contextlib.suppress(FileNotFoundError, IsADirectoryError):
-                files.append(path.read_bytes())
+        files = files_below(self.data).values()
         # A key in a table leaves out the bytes that it shares with the key before it, and LZ4 may
         # find the last letter with the zeros behind it elsewhere.
         return {x for x, word in self.words.items() if any(word[2:-1].encode() in y for y in files)}

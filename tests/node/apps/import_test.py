@@ -3,7 +3,6 @@
 import hashlib
 import json
 import os
-import pathlib
 import re
 import secrets
 import socket
@@ -12,6 +11,7 @@ import unittest
 from typing import Any
 
 from app_backend import add_key, in_path, unique
+from disk_files import files_below
 from http_node import BIN, Node
 from transfer_tools import (SCOPES, START, Line, Transfers, as_text, at, direct, member, message,
                             room, user)
@@ -182,8 +182,7 @@ class OwnNode(Transfers):
 
     def test_an_account_closed_midway_leaves_no_word_behind(self) -> None:
         def is_on_disk() -> bool:
-            data = pathlib.Path(self.node.place.name)
-            return any(word.encode() in x.read_bytes() for x in data.rglob("*") if x.is_file())
+            return any(word.encode() in x for x in files_below(self.node.place.name).values())
 
         word = secrets.token_hex(8)
         lines = long_room("a", ADA, EVE)

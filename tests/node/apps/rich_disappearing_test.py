@@ -1,13 +1,12 @@
 #!/usr/bin/env python3
 """Messages disappear at their time, whatever happens to the nodes, and leave the disk."""
-import contextlib
-import pathlib
 import subprocess
 import time
 import unittest
 from typing import Any
 
 from app_backend import BACKEND, App, ClusterApp, Requests, add_key
+from disk_files import files_below
 from http_node import BIN, Node
 from webhook_receiver import wait_for
 
@@ -50,11 +49,8 @@ class Disk(Requests):
                        check=True, capture_output=True)
 
     def on_disk(self, word: str) -> bool:
-        for path in pathlib.Path(self.node.place.name, "data").rglob("*"):
-            with contextlib.suppress(FileNotFoundError, IsADirectoryError):
-                if word[2:-1].encode() in path.read_bytes():
-                    return True
-        return False
+        files = files_below(f"{self.node.place.name}/data").values()
+        return any(word[2:-1].encode() in x for x in files)
 
     def test_an_expired_word_is_gone_from_the_compacted_store_though_nobody_looked(self) -> None:
         """Reading the room would wake it, so the test waits for the attachment to go."""

@@ -7,6 +7,7 @@ import time
 import unittest
 from typing import Any
 
+from disk_files import files_below
 from http_node import Answer, Node
 from webhook_receiver import wait_for
 
@@ -34,7 +35,7 @@ class Moderation(unittest.TestCase):
         return f"{sent['conversation']}-{sent['seq']}"
 
     def is_on_disk(self, text: str) -> bool:
-        return any(text.encode() in x.read_bytes() for x in self.data.rglob("*") if x.is_file())
+        return any(text.encode() in x for x in files_below(self.data).values())
 
     def test_a_moderator_works_through_the_queue(self) -> None:
         def moderator(method: str, path: str, body: Any = None) -> Answer:

@@ -6,6 +6,7 @@ import signal
 import unittest
 
 from app_backend import Stream
+from disk_files import files_below
 from http_node import Cluster
 from operating import (ctl, ctl_at_terminal, data_of, insist, send, succeed, wait_until_settled)
 from webhook_receiver import wait_for
@@ -211,9 +212,8 @@ class ThreeNodes(unittest.TestCase):
     def test_no_node_stores_a_named_key(self):
         with open(self.operator("hidden", "admin"), encoding="utf-8") as file:
             key = file.read().strip()
-        for path in data_of(self.nodes[0]).rglob("*"):
-            if path.is_file():
-                self.assertNotIn(bytes.fromhex(key), path.read_bytes())
+        for content in files_below(data_of(self.nodes[0])).values():
+            self.assertNotIn(bytes.fromhex(key), content)
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@ import random
 import tempfile
 import unittest
 
+from disk_files import files_below
 from http_node import PARLEYD, Cluster, Node
 from operating import (ctl, data_of, download, key_file, metric, request, run, send, send_file,
                        succeed, upload, wait_until_settled)
@@ -142,8 +143,8 @@ class OnOneNode(Case):
         self.node.ctl("erase", "file", hashlib.sha256(b"forbidden").hexdigest(), "--yes")
         said = self.node.ask("POST", "/v1/files", b"forbidden", self.ada)
         self.assertEqual(said.json["code"], "bad_file")
-        on_disk = [x for x in (data_of(self.node) / "files").rglob("*")
-                   if x.is_file() and b"forbidden" in x.read_bytes()]
+        on_disk = [path for path, content in files_below(data_of(self.node) / "files").items()
+                   if b"forbidden" in content]
         self.assertEqual((self.objects(), on_disk), ([], []))
 
     def test_erasing_warns_if_the_store_does_not_tell_of_versions(self):

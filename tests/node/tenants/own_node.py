@@ -1,25 +1,20 @@
 """A node for each test, whose disk the test searches and whose clock it moves."""
-import contextlib
 import glob
 import json
 import os
-import pathlib
 import subprocess
 import unittest.mock
 
 from app_backend import add_key
+from disk_files import files_below
 from http_node import BIN, Node
 from tenant_backend import ALL_SCOPES, Key, Tenants
 
 
 def files_with(node: Node, word: str) -> list[str]:
     """A key in a table leaves out the bytes that it shares with the key before it."""
-    data, result = pathlib.Path(node.place.name, "data"), []
-    for path in data.rglob("*"):
-        with contextlib.suppress(FileNotFoundError, IsADirectoryError):
-            if word[2:-1].encode() in path.read_bytes():
-                result.append(str(path.relative_to(data)))
-    return result
+    return [path for path, content in files_below(f"{node.place.name}/data").items()
+            if word[2:-1].encode() in content]
 
 
 class OwnNode(Tenants):
