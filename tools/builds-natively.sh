@@ -13,6 +13,7 @@ apt_has() { LC_ALL=C apt-cache policy "$1" | grep -q "^ *Candidate: $2"; }
     grep -Eqx 'VERSION_CODENAME=(bookworm|trixie)' /etc/os-release && exit 0
     apt_has libraft-dev '0\.22\.1-' && apt_has libcaf-dev '0\.17\.6-' && exit 0
   fi
-  pkg-config --exact-version=0.22.1 raft &&
+  command -v cmake >/dev/null && command -v ninja >/dev/null &&
+    pkg-config --exact-version=0.22.1 raft &&
     echo '#include <caf/config.hpp>' | c++ -x c++ -E -dM - | grep -qx '#define CAF_VERSION 1706'
 } 2>/dev/null
