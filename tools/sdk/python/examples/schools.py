@@ -17,7 +17,7 @@ TEACHERS = {"1"}
 
 
 def set_rules(vendor: Backend) -> None:
-    vendor.put_room_type("announcements", hide_member_events=True, roles=[
+    vendor.put_room_type("announcements", hide_member_events=True, push_every_message=True, roles=[
         models.TypedRoleInput(name="member", can=["react"]),
         models.TypedRoleInput(name="teacher", can=["write", "attach", "edit", "pin", "announce",
                                                    "recall_own", "see_members"]),
