@@ -33,6 +33,7 @@ founders founders_of(const node_options& options, const cluster_secrets& secrets
   founders result{std::to_string(secrets.cluster), options.self,
                   std::max<size_t>(options.nodes.size(), 1)};
   std::vector<uint64_t> numbers;
+  numbers.reserve(options.nodes.size());
   for (auto& x : options.nodes)
     numbers.push_back(x.id.value);
   std::ranges::sort(numbers);

@@ -251,7 +251,7 @@ void controller_state::hear_info(const peer_message& x) {
   agree_on_formats();
   compare_settings();
   if (linked_.contains(x.from)) // Or nobody would say that it is gone.
-    dir_->peers.set_info(x.from, *std::move(endpoint));
+    dir_->peers.set_info(x.from, std::move(endpoint));
 }
 
 void controller_state::note_reluctance(node_id who, bool draining, bool unfit) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <span>
 
@@ -36,7 +37,7 @@ public:
   void send(std::span<transfer> batch);
 
 private:
-  enum class direction { in, out };
+  enum class direction : uint8_t { in, out };
   class ring;
 
   void run(direction way, std::span<transfer> batch);

@@ -4,12 +4,14 @@
 #include <string>
 #include <vector>
 
+// NOLINTBEGIN(readability-identifier-naming)
 namespace rocksdb {
 class ColumnFamilyHandle;
 class DB;
 class SstPartitionerFactory;
 class Status;
 } // namespace rocksdb
+// NOLINTEND(readability-identifier-naming)
 
 namespace parley {
 

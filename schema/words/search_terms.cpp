@@ -32,7 +32,7 @@ bool is_part_of_word(UChar32 x) {
 }
 
 /// What it says about the run that it stands in; nothing if it may stand in any.
-enum class spacing { any, spaced, unspaced };
+enum class spacing : uint8_t { any, spaced, unspaced };
 
 spacing spacing_of(UChar32 x) {
   UErrorCode code = U_ZERO_ERROR;

@@ -21,7 +21,7 @@ using namespace parley::core;
 
 namespace {
 
-enum class asking_as { nobody, stranger, member, admin, owner };
+enum class asking_as : uint8_t { nobody, stranger, member, admin, owner };
 
 constexpr std::array<std::string_view, 5> names{"", "eve", "mia", "ada", "olga"};
 
@@ -116,7 +116,7 @@ probe with_members(member_change x, permission what) {
 }
 
 template <class T>
-probe plain(T x) {
+probe plain(const T& x) {
   return {[x](const place&) { return x; }};
 }
 

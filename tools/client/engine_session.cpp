@@ -342,6 +342,7 @@ std::vector<wire::cursor> engine::resume_cursors() const {
   std::partial_sort(known.begin(), known.begin() + static_cast<ptrdiff_t>(count), known.end(),
                     [](auto a, auto b) { return a->touched > b->touched; });
   std::vector<wire::cursor> result;
+  result.reserve(count);
   for (size_t i = 0; i < count; ++i)
     result.push_back({known[i]->id, known[i]->in.held()});
   return result;

@@ -20,7 +20,7 @@ namespace {
 
 using clock = std::chrono::steady_clock;
 
-enum exit_status { kept = 0, broken = 1, setup_error = 2 };
+enum exit_status : uint8_t { kept = 0, broken = 1, setup_error = 2 };
 
 volatile std::sig_atomic_t load_is_called_off = 0;
 

@@ -166,6 +166,7 @@ status import_accounts(world& where, const std::vector<std::string>& names,
 
 std::vector<std::string> names_of_users(const options& how) {
   std::vector<std::string> names;
+  names.reserve(how.users);
   for (size_t i = 0; i < how.users; ++i)
     names.push_back(name_of_user(how, i));
   return names;

@@ -21,6 +21,7 @@ bool inbox_state::is_online(device_id id) const {
 
 std::vector<device_id> inbox_state::devices_online() const {
   std::vector<device_id> result;
+  result.reserve(devices.size());
   for (auto& x : devices)
     result.push_back(x.id);
   return result;

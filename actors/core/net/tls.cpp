@@ -236,7 +236,7 @@ time_us tls_context::certificate_ends() const {
     return 0;
   auto result = end_of(last);
   STACK_OF(X509)* chain = nullptr;
-  SSL_CTX_get0_chain_certs(context, &chain);
+  SSL_CTX_get0_chain_certs(context, static_cast<void*>(&chain));
   for (int i = 0; i < sk_X509_num(chain); ++i)
     result = std::min(result, end_of(last = sk_X509_value(chain, i)));
   auto trusted = X509_STORE_get0_objects(SSL_CTX_get_cert_store(context));

@@ -56,6 +56,7 @@ void policy_view::read_words(policy next, user_id owner, policy_board* board, co
   if (next.words_version == 0)
     return learn(std::move(next), owner, board, now);
   std::vector<query> lists;
+  lists.reserve(wire::word_actions);
   for (uint8_t action = 0; action < wire::word_actions; ++action)
     lists.push_back(query::of_row(keys::words(owner, action)));
   read(std::move(lists),

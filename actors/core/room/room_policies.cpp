@@ -49,7 +49,7 @@ bool room_policies::know(policy_view& view, std::string_view name,
                          user_id (*owner_of)(std::string_view)) {
   if (view.is_fresh(name, board_, room_.now.steady))
     return true;
-  auto read = [this](auto queries, auto then) {
+  auto read = [this](auto queries, const auto& then) {
     auto pass_on = [then](const rows& x) { then(x.code == ec::none ? &x.results : nullptr); };
     reads_.load_elsewhere(std::move(queries), pass_on, false);
   };

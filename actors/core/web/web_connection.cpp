@@ -177,7 +177,8 @@ bool web_connection::hear_messages(std::vector<char>& frames, std::vector<char>&
     if (text->size() > json_->longest_text())
       return refuse_length(out);
     inflated_ += is_compressed ? text->size() : 0;
-    if (!hear_text(*text += '\0', frames, out))
+    *text += '\0';
+    if (!hear_text(*text, frames, out))
       return false;
   }
   return true;

@@ -22,7 +22,9 @@ status founders_meeting::await_majority(time_us& moment, const std::function<sta
   status done;
   for (auto has_majority = who_.count == 1; !has_majority && done.ok();) {
     done = look_for_others(has_majority);
-    if (has_majority || (moment = who_.ask_peers()) != 0) {
+    if (!has_majority)
+      moment = who_.ask_peers();
+    if (has_majority || moment != 0) {
       done = {};
       break;
     }

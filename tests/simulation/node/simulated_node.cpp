@@ -252,6 +252,7 @@ void simulated_node::answer(name from, writer_id to, Event&& what) {
     if (at == owners_.end())
       return; // An earlier life asked.
     std::visit(
+      // NOLINTNEXTLINE(performance-unnecessary-value-param)
       [this, &what](auto who) { // A copy: the step may end it.
         if constexpr (!std::is_same_v<decltype(who), shard_id>)
           shards_.at(home_of(*who)).answer(who, std::move(what));

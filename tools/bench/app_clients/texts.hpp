@@ -29,7 +29,7 @@ public:
   }
 
 private:
-  std::mt19937 random_{1}; // NOLINT(cert-msc32-c,cert-msc51-cpp): all builds get the same texts.
+  std::mt19937 random_{1}; // NOLINT(bugprone-random-generator-seed): the texts must repeat.
   std::vector<std::string> words_;
   std::discrete_distribution<size_t> rank_;
 };

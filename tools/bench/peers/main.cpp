@@ -13,7 +13,7 @@ namespace parley::peers {
 
 namespace {
 
-enum exit_status { fine = 0, failed = 1, setup_error = 2 };
+enum exit_status : uint8_t { fine = 0, failed = 1, setup_error = 2 };
 
 constexpr unsigned long timer_slack = 1000; // Nanoseconds; paced sends shall not be late.
 

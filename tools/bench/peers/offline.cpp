@@ -107,7 +107,7 @@ public:
   }
 
 private:
-  enum class phase { logins, farewell, store, killed, drain };
+  enum class phase : uint8_t { logins, farewell, store, killed, drain };
 
   struct fate {
     bool acknowledged = false;

@@ -221,14 +221,14 @@ void script::print(const wire::message& x, client::protection how) {
     return;
   ++printed_;
   if (how_.json)
-    std::cout << to_line(to_json(x, how)) << std::endl;
+    std::cout << to_line(to_json(x, how)) << '\n';
   else
     std::cout << text::fold(to_time(x.time) + " " + to_text(x.conversation).substr(0, 8) + " #"
                               + std::to_string(x.seq) + " " + std::string{x.sender_name} + ": "
                               + to_text(x, how),
                             columns_)
-              << std::endl;
-  if (!std::cout)
+              << '\n';
+  if (!std::cout.flush())
     login_->stop(); // What was not printed is not acknowledged, and comes again.
 }
 
@@ -243,8 +243,7 @@ void script::print(const wire::conversation& x) {
   auto line = to_json(x);
   if (last != client::protection::none)
     line["last"]["protection"] = word_of(last);
-  std::cout << (how_.json ? to_line(std::move(line)) : text::fold(to_text(x, last), columns_))
-            << "\n";
+  std::cout << (how_.json ? to_line(line) : text::fold(to_text(x, last), columns_)) << "\n";
 }
 
 int run_script(const options& how) {

@@ -46,9 +46,9 @@ std::optional<inspect_message> read_message(std::string_view text) {
     number = text.substr(slash + 1);
   }
   auto& to = result.device ? result.counter : result.seq;
-  auto end = number.data() + number.size();
-  auto [at, error] = std::from_chars(number.data(), end, to);
-  return at == end && error == std::errc{} && to != 0 ? std::optional{result} : std::nullopt;
+  auto [at, error] = std::from_chars(number.data(), number.data() + number.size(), to);
+  auto is_whole = at == number.data() + number.size();
+  return is_whole && error == std::errc{} && to != 0 ? std::optional{result} : std::nullopt;
 }
 
 std::string check_message(const std::string& text) {
@@ -137,7 +137,7 @@ commands::commands(CLI::App& app, options& out) : out_(out) {
 
 template <class Then>
 CLI::App* commands::add(CLI::App& to, const char* name, const char* help, Then then) {
-  return to.add_subcommand(name, help)->fallthrough()->callback(then);
+  return to.add_subcommand(name, help)->fallthrough()->callback(std::move(then));
 }
 
 /// What `what` gives becomes of the user that is named.

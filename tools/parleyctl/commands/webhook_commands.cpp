@@ -194,7 +194,7 @@ public:
 
 private:
   template <class What>
-  CLI::App* add(const char* name, const char* help, What what) {
+  CLI::App* add(const char* name, const char* help, const What& what) {
     auto command = group_.add_subcommand(name, help)->fallthrough();
     return command->callback([&out = out_, words = words_, command, what] {
       out.question = admin::give_command{admin::every_shard{}, what(*command, *words)};
@@ -209,7 +209,7 @@ private:
   }
 
   template <class What>
-  CLI::App* add_for_one(const char* name, const char* help, What what) {
+  CLI::App* add_for_one(const char* name, const char* help, const What& what) {
     return &add_id(*add(name, help, what));
   }
 

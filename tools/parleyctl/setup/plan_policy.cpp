@@ -140,7 +140,7 @@ void plan_tenants(table& file, plan& out) {
 // -- room types and profiles of rights ------------------------------------------------------------
 
 /// `known` is a copy, because deletions change the settings.
-template <class Deletion, class Entry>
+template <class Deletion, class Entry> // NOLINTNEXTLINE(performance-unnecessary-value-param)
 void plan_extra_rights(const char* kind, std::vector<Entry> known, const std::vector<table>& wanted,
                        plan& out) {
   for (auto& x : known)

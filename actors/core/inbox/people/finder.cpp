@@ -166,6 +166,7 @@ void finder::decide(const waiting_request& x, const wire::ask_people& body) {
   if (x.what.probing)
     return refuse_probing(x, io_);
   std::vector<query> queries;
+  queries.reserve(body.names.size());
   for (auto name : body.names)
     queries.push_back(row_of_entry(user_of(*normalize_name(name))));
   auto with_data = wire::has_extra(body.with, wire::with_data);

@@ -56,7 +56,7 @@ bool tenant_member::ready(const inbox_event& x, const std::function<void()>& the
   std::string_view tenant = may_make ? asked->from->tenant : state_.tenant();
   if (state_.tenant_policy.is_fresh(tenant, state_.policies, state_.now.steady))
     return !may_make || knows_users(*asked, then);
-  auto read = [this, then](auto queries, auto take) {
+  auto read = [this, then](auto queries, const auto& take) {
     io_.load_elsewhere(std::move(queries), [take, then](const rows& found) {
       take(found.code == ec::none ? &found.results : nullptr);
       then();

@@ -55,6 +55,7 @@ facts facts_of_usage(const wire::usage_figures& x) {
 
 void read_usage(inbox_io& io, uint64_t tenant, day_t first, usage_taker then) {
   std::vector<key_range> ranges;
+  ranges.reserve(shard_count);
   for (uint8_t i = 0; i < shard_count; ++i)
     ranges.push_back({keys::usage({i}, tenant, keys::usage_part::messages),
                       keys::usage_of_day({i}, tenant, first).byte(0)});
@@ -63,6 +64,7 @@ void read_usage(inbox_io& io, uint64_t tenant, day_t first, usage_taker then) {
 
 void read_account_usage(inbox_io& io, uint64_t tenant, usage_taker then) {
   std::vector<key_range> ranges;
+  ranges.reserve(shard_count);
   for (uint8_t i = 0; i < shard_count; ++i)
     ranges.push_back({keys::usage({i}, tenant, keys::usage_part::accounts),
                       keys::usage({i}, tenant, keys::usage_part::day)});

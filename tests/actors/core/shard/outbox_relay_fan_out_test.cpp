@@ -63,9 +63,9 @@ struct fixture {
   }
 
   template <class... Event>
-  void step(Event... x) {
+  void step(Event&&... x) {
     actions out;
-    relay->step(std::move(x)..., now, out);
+    relay->step(std::forward<Event>(x)..., now, out);
     carry(out);
   }
 

@@ -21,7 +21,7 @@ using nlohmann::json;
 namespace {
 
 void say(const json& line) {
-  std::cout << line << std::endl;
+  std::cout << line << '\n' << std::flush;
 }
 
 void succeed(int id, json result = json::object()) {
