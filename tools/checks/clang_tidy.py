@@ -21,6 +21,10 @@ from cached_checks import Check
 from ctest import BUILD, ROOT
 
 BASELINE = "1b8bcb04"  # Release 0.4.0.
+CLANG_TIDY = "clang-tidy-22"  # Older versions spend most of their time in system headers.
+QUIET_FLAGS = ("-Wno-unknown-warning-option", "-Qunused-arguments",  # The flags are GCC's.
+               "-Wno-c2y-extensions",  # CAF's macros use __COUNTER__.
+               "-Wno-deprecated-declarations")  # libstdc++ 12 calls its own deprecated code.
 
 
 @functools.cache
@@ -37,8 +41,7 @@ def flags_of(path: str) -> list[str]:
     """A file without a compile command, such as a header, takes that of the nearest source."""
     nearest = max(compile_commands(), key=lambda x: len(os.path.commonprefix([x, path])))
     words = shlex.split(compile_commands()[nearest])
-    return [*words[1:words.index("-o")], f"-I{BUILD}", "-Wno-unknown-warning-option",
-            "-Qunused-arguments"]
+    return [*words[1:words.index("-o")], f"-I{BUILD}", *QUIET_FLAGS]
 
 
 @functools.cache
@@ -52,16 +55,18 @@ def files_read_by(path: str) -> set[pathlib.Path]:
 
 @functools.cache
 def version() -> str:
-    return subprocess.check_output(["clang-tidy", "--version"], text=True).partition("Host")[0]
+    return subprocess.check_output([CLANG_TIDY, "--version"], text=True).partition("Host")[0]
 
 
 def check_of(path: str, new_headers: list[str]) -> Check:
     reported = "|".join(re.escape(x) for x in new_headers if ROOT / x in files_read_by(path))
     rules = [ROOT / x / ".clang-tidy" for x in pathlib.Path(path).parents]
+    reads_capnp = pathlib.Path("/usr/include/capnp/blob.h") in files_read_by(path)
+    declarations = ["-include", "tools/checks/kj_comparisons.h"] if reads_capnp else []
     return Check(f"clang-tidy/{path}",
-                 ["clang-tidy", "--quiet", "--warnings-as-errors=*",
+                 [CLANG_TIDY, "--quiet", "--warnings-as-errors=*",
                   f"--header-filter=/({reported})$" if reported else "--header-filter=^$",
-                  path, "--", *flags_of(path)],
+                  path, "--", *flags_of(path), *declarations],
                  lambda: cached_checks.digest([*files_read_by(path), *rules], version()))
 
 
