@@ -70,6 +70,18 @@ class LargeRooms(PushApp):
         self.read(self.bob, room, seq)
         phone.gets(conversation=room, kind="withdrawal")
 
+    def test_a_recall_reaches_phones_after_the_room_has_stopped_notifying(self) -> None:
+        operator = add_key(self.node, "configure")
+        self.does(operator, "PUT room-types/alerts", {"push_every_message": True})
+        room = self.large_room(self.ada, self.bob, type="alerts")
+        phone = self.phone(self.bob)
+        seq = self.send(self.ada.token, room, "wrong date")
+        phone.gets(conversation=room, seq=seq, kind="message")
+        self.does(operator, "PUT room-types/alerts", {"push_every_message": False})
+        wait_until(lambda: "push" in self.limited(room))
+        self.does(self.ada.token, f"DELETE conversations/{room}/messages/{seq}")
+        phone.gets(conversation=room, kind="deleted")
+
 
 class Tokens(PushApp):
     def assert_only_reaches(self, phone: Phone, gone: Phone) -> None:
