@@ -42,7 +42,7 @@ bool push_notes::takes_ring() {
 }
 
 bool push_notes::removal_concerns_all() {
-  return is_wanted() && (std::exchange(lost_one_for_all_, false) || !is_limited::push(room_));
+  return is_wanted() && (std::exchange(removal_notifies_all_, false) || !is_limited::push(room_));
 }
 
 void push_notes::on_recall() {
@@ -56,13 +56,13 @@ void push_notes::on_expiries() {
 }
 
 void push_notes::on_message_gone(seq_t seq) {
-  lost_one_for_all_ |= is_wanted() && seq <= room_.conversation->notified_upto;
+  removal_notifies_all_ |= is_wanted() && seq <= room_.conversation->notified_upto;
 }
 
 void push_notes::on_mentions_gone(std::vector<user_id> users) {
   if (!is_wanted() || !is_limited::push(room_))
     return;
-  lost_one_for_all_ |= std::ranges::count(users, user_id{}) != 0;
+  removal_notifies_all_ |= std::ranges::count(users, user_id{}) != 0;
   put({.due = room_.now.trusted(), .users = std::move(users)});
 }
 

@@ -71,7 +71,7 @@ private:
   time_us last_time_ = 0;
   time_us next_note_ = 0; ///< Not before then.
   std::chrono::microseconds next_ring_{};
-  bool lost_one_for_all_ = false; ///< A message that notified all is gone, and needs a note.
+  bool removal_notifies_all_ = false; ///< The removed message may be on every phone.
 };
 
 } // namespace parley::core
