@@ -20,8 +20,13 @@ endif()
 # GCC collects its garbage only beyond 1 GiB.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 
-# In half of the default linker's time. Most of the debug information is names of templates.
-add_link_options(-fuse-ld=gold LINKER:--compress-debug-sections=zlib)
+# gold links in half the time. On arm64 it crashes in its workaround for Cortex-A53 erratum 843419.
+if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_link_options(-fuse-ld=gold)
+endif()
+
+# Most of the debug information is names of templates.
+add_link_options(LINKER:--compress-debug-sections=zlib)
 
 # Compiles faster, for code that is no part of parleyd. GCC then mistakes optionals for uninitialized.
 set(LESS_OPTIMIZED $<$<CONFIG:RelWithDebInfo>:-O1> $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
