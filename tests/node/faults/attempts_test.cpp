@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(what_a_node_keeps_is_nobody_elses) {
   BOOST_TEST(ada.text_stored("ada", "a note").seq == 1u);
   for (auto& x : std::filesystem::recursive_directory_iterator{node.data_dir()}) {
     struct stat info{};
-    BOOST_REQUIRE(::stat(x.path().c_str(), &info) == 0);
+    BOOST_REQUIRE(::stat(x.path().c_str(), &info) == 0 || errno == ENOENT); // The node runs.
     BOOST_TEST((info.st_mode & 077) == 0u, x.path());
   }
 }
