@@ -50,7 +50,8 @@ bool room_pace::is_within_quota(const waiting_request& x) {
 
 bool room_pace::lets_mention_all(const waiting_request& x) {
   auto now = room_.now.steady;
-  if (now < next_mention_all_) {
+  auto is_early = now < next_mention_all_;
+  if (is_early && !may_correct_) {
     log_.postpone(x, (next_mention_all_ - now).count(),
                   "all members can be mentioned at most once in "
                     + std::to_string(limits::mention_all_every.count()) + " seconds");
@@ -58,6 +59,8 @@ bool room_pace::lets_mention_all(const waiting_request& x) {
   }
   if (!lets_send(x))
     return false;
+  correctable_ = is_early ? 0 : room_.head + 1;
+  may_correct_ = false;
   next_mention_all_ = now + limits::mention_all_every;
   needed_until_ = std::max(needed_until_, next_mention_all_);
   return true;

@@ -29,6 +29,11 @@ public:
   /// too.
   bool lets_mention_all(const waiting_request& x);
 
+  /// A recalled mention of all can be corrected at once, but a recalled correction cannot.
+  void on_recall(seq_t seq) noexcept {
+    may_correct_ |= seq == correctable_;
+  }
+
   /// Shortens all waits by `time`.
   void skip(std::chrono::microseconds time);
 
@@ -47,6 +52,8 @@ private:
   std::map<user_id, std::chrono::microseconds> sent_at_; ///< At most one for each member.
   std::chrono::microseconds needed_until_{};
   std::chrono::microseconds next_mention_all_{};
+  seq_t correctable_ = 0; ///< The last mention of all, unless it was a correction.
+  bool may_correct_ = false;
 };
 
 } // namespace parley::core

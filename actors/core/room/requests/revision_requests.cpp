@@ -61,7 +61,7 @@ bool revision_requests::ready(const waiting_request& x, const wire::revise& body
          && (!drops_edit(*x.from, body.what.target) || redaction_.know_versions(body.what.target));
 }
 
-/// A service's edit beyond the limit replaces the oldest one.
+/// A service's edit beyond the limit replaces an old one.
 bool revision_requests::drops_edit(const origin& from, seq_t target) {
   auto of = subjects_.find(target);
   return from.is_service() && of != nullptr && of->by == from.user
@@ -215,7 +215,7 @@ complaint revision_requests::edit(const origin& from, wire::revision& what, subj
   if (auto code = checks_.may_name(from.user, what.content); code != ec::none)
     return code;
   if (drops_edit(from, what.target)) {
-    redaction_.drop_oldest_edit(what.target);
+    redaction_.drop_edit(what.target);
     log_.flush(); // The new edit may put the terms again.
   }
   put_terms(room_, log_, what.target, what.content);
@@ -273,6 +273,7 @@ wire::revision revision_requests::recall(const origin& from, seq_t target) {
   redaction_.redact(target, {wire::tombstone_kind::recalled, room_.head + 1});
   if (was == subject::message)
     notes_.on_recall();
+  pace_.on_recall(target);
   if (was == subject::reaction && take_away(target, of)) {
     result.message = of.stands_at;
   } else if (was == subject::words_of_event && of.text == room_.conversation->announcement) {

@@ -2,11 +2,23 @@
 
 #include "actors/core/room/size_limits.hpp"
 #include "schema/client/mentions.hpp"
+#include "schema/codec.hpp"
 #include "schema/identity.hpp"
 
 #include <algorithm>
 
 namespace parley::core {
+
+void note_mentions(const wire::message& x, std::set<user_id>& out) {
+  auto content = wire::content_of(x);
+  if (content == nullptr || !content->extra)
+    return;
+  if (content->extra->mention_all)
+    out.emplace();
+  for (auto given : content->extra->mentions)
+    if (auto name = normalize_name(given))
+      out.insert(user_of(*name));
+}
 
 time_us push_notes::delay() const noexcept {
   return time_us{room_.settings->push.delay_ms} * 1000;
@@ -26,11 +38,15 @@ void push_notes::note_message(const origin& from, const wire::content& x) {
         mentioned.push_back(user_of(*name));
     put({.seq = seq, .due = now + delay(), .users = std::move(mentioned)});
   }
+  if (is_limited::push(room_) && room_.conversation->notified_upto == 0) {
+    room_.conversation->notified_upto = room_.head; // Releases before 0.5.0 did not record it.
+    log_.put_conversation();
+  }
   if (!is_limited::push(room_) || (x.extra && x.extra->mention_all))
     plan(seq, now);
   // Writing counts as reading, and the inbox is not told of it. In a large room its next review may
   // not read back as far as this message.
-  if (room_.members.size() > limits::notified_members && !online_.has(from.user))
+  if (is_large() && !online_.has(from.user))
     put({.seq = seq, .due = now, .users = {from.user}});
 }
 
@@ -55,15 +71,51 @@ void push_notes::on_expiries() {
     plan(room_.head, room_.last_time);
 }
 
-void push_notes::on_message_gone(seq_t seq) {
-  removal_notifies_all_ |= is_wanted() && seq <= room_.conversation->notified_upto;
+bool push_notes::may_have_notified_all(seq_t seq) const {
+  auto upto = room_.conversation->notified_upto;
+  return upto == 0 || seq <= upto;
 }
 
-void push_notes::on_mentions_gone(std::vector<user_id> users) {
+void push_notes::on_redacted(seq_t seq, const std::set<user_id>& mentioned) {
   if (!is_wanted() || !is_limited::push(room_))
     return;
-  removal_notifies_all_ |= std::ranges::count(users, user_id{}) != 0;
-  put({.due = room_.now.trusted(), .users = std::move(users)});
+  removal_notifies_all_ |= may_have_notified_all(seq) || mentioned.contains({});
+  put({.due = room_.now.trusted(), .users = {mentioned.begin(), mentioned.end()}});
+}
+
+/// Later messages have replaced the notification of an old one, unless it has a mention.
+void push_notes::on_deleted(const std::vector<row>& records) {
+  constexpr std::chrono::microseconds recent = limits::push_life;
+  auto& conversation = *room_.conversation;
+  if (!is_wanted() || conversation.dissolved || conversation.deleted || conversation.deletion != 0)
+    return;
+  auto now = room_.now.trusted();
+  std::vector<user_id> users;
+  seq_t last_for_all = 0;
+  auto add_if_unread = [&](user_id user, seq_t seq) {
+    if (auto member = room_.members.current(user); member != nullptr && member->truly.read < seq)
+      users.push_back(user);
+  };
+  for (auto& row : records) {
+    auto stored = wire::decode_server(row.value);
+    if (!stored)
+      continue;
+    auto& x = std::get<wire::message>(stored->body);
+    std::set<user_id> mentioned;
+    note_mentions(x, mentioned);
+    for (auto user : mentioned)
+      add_if_unread(user, x.seq);
+    auto is_recent = wire::content_of(x) != nullptr && now < x.time + recent.count();
+    if (mentioned.contains({}) || x.seq == conversation.notified_upto
+        || (is_recent && may_have_notified_all(x.seq)))
+      last_for_all = x.seq;
+  }
+  if (last_for_all != 0 && is_large())
+    return put_fan_out(room_.head, now + delay()); // It replaces those that have not begun.
+  if (last_for_all != 0)
+    for (auto& [user, member] : room_.members.members())
+      add_if_unread(user, last_for_all);
+  put({.due = now, .users = std::move(users)});
 }
 
 void push_notes::on_mentions_edited(std::vector<user_id> users) {
@@ -95,10 +147,10 @@ void push_notes::write_planned() {
   if (is_wanted()) {
     if (!is_limited::push(room_))
       room_.conversation->notified_upto = seq;
-    if (room_.members.size() <= limits::notified_members)
+    if (is_large())
+      put_fan_out(seq, now);
+    else
       put({.seq = seq, .due = now, .users = members_behind(seq)});
-    else if (room_.rules.format >= record::format_with_large_rooms)
-      put({.seq = seq, .due = now, .fan_out = true});
     constexpr std::chrono::microseconds each = limits::push_note_per_member;
     next_note_ =
       now
@@ -110,6 +162,15 @@ void push_notes::write_planned() {
       return plan(last_, last_time_);
   }
   log_.put_conversation();
+}
+
+bool push_notes::is_large() const noexcept {
+  return room_.members.size() > limits::notified_members;
+}
+
+void push_notes::put_fan_out(seq_t seq, time_us due) {
+  if (room_.rules.format >= record::format_with_large_rooms)
+    put({.seq = seq, .due = due, .fan_out = true});
 }
 
 /// The inbox of a member who is online knows what that member has read or written.

@@ -4,9 +4,13 @@
 #include "actors/core/room/timeline/room_log.hpp"
 #include "schema/limits/push.hpp"
 
+#include <set>
 #include <vector>
 
 namespace parley::core {
+
+/// Adds the users whom a message or an edit mentions. An empty id stands for all members.
+void note_mentions(const wire::message& x, std::set<user_id>& out);
 
 /// Tells the inboxes of members that they may have missed messages. Each inbox decides what its
 /// devices show (core/inbox/push/pushes.hpp).
@@ -36,11 +40,11 @@ public:
   /// Some messages have disappeared.
   void on_expiries();
 
-  /// The message is gone. It may have notified before the room grew or changed its type.
-  void on_message_gone(seq_t seq);
+  /// A message has become a tombstone. on_recall() or on_expiries() follows.
+  void on_redacted(seq_t seq, const std::set<user_id>& mentioned);
 
-  /// A message with these mentions is gone. An empty id stands for all members.
-  void on_mentions_gone(std::vector<user_id> users);
+  /// Retention has deleted these records. Plans no task, because the append may be dropped.
+  void on_deleted(const std::vector<row>& records);
 
   /// An edit has added or removed the mentions of these users.
   void on_mentions_edited(std::vector<user_id> users);
@@ -59,8 +63,11 @@ private:
   time_us delay() const noexcept;
   void note_message(const origin& from, const wire::content& x);
   bool takes_ring();
+  bool may_have_notified_all(seq_t seq) const;
   bool removal_concerns_all();
   void plan(seq_t seq, time_us written);
+  bool is_large() const noexcept;
+  void put_fan_out(seq_t seq, time_us due);
   std::vector<user_id> members_behind(seq_t seq) const;
   void put(record::push_note x);
 

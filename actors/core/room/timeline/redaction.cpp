@@ -5,8 +5,8 @@
 #include "actors/core/timeline/gone_messages.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/term_rows.hpp"
+#include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
-#include "schema/identity.hpp"
 #include "schema/rows/message_row.hpp"
 
 #include <algorithm>
@@ -22,18 +22,6 @@ void add_named_result(conversation_id room, const wire::message& x, std::vector<
   for (int beside = -1; beside <= 1; ++beside)
     out.push_back({keys::with_prefix(
       keys::named_result(room, x.sender, static_cast<day_t>(day + beside), x.counter))});
-}
-
-/// Nobody stands for all members.
-void note_mentions(const wire::message& x, std::set<user_id>& out) {
-  auto content = wire::content_of(x);
-  if (content == nullptr || !content->extra)
-    return;
-  if (content->extra->mention_all)
-    out.emplace();
-  for (auto given : content->extra->mentions)
-    if (auto name = normalize_name(given))
-      out.insert(user_of(*name));
 }
 
 /// A record's place in a row, which may have several.
@@ -97,15 +85,31 @@ bool redaction::know_versions(seq_t target) {
   std::vector<query> queries;
   for (auto seq : with_edits(target))
     queries.push_back({.range = keys::messages(room_.id, seq, seq), .whole = true});
-  auto oldest = subjects_.find(target)->now.edits.front();
-  reads_.load(std::move(queries), [this, oldest](const rows& found) {
+  reads_.load(std::move(queries), [this, drop = edit_to_drop(target)](const rows& found) {
     known_rows known;
+    known.edit_to_drop = drop;
     for (auto& result : found.results)
       for (auto& row : result)
         known.messages.emplace(row.key, row.value);
-    load_results({oldest}, std::move(known));
+    load_results({drop}, std::move(known));
   });
   return false;
+}
+
+/// Returns the oldest edit that is not the last one a former member has seen, or else the oldest.
+seq_t redaction::edit_to_drop(seq_t target) {
+  auto& edits = subjects_.find(target)->now.edits;
+  std::set<seq_t> last_seen;
+  if (room_.members.last_change() > edits.front())
+    for (auto& [user, member] : room_.members.members()) {
+      auto is_seen = [&x = member](seq_t seq) { return is_in_stay(x, seq); };
+      if (member.left == 0 || !is_seen(target))
+        continue;
+      if (auto last = std::find_if(edits.rbegin(), edits.rend(), is_seen); last != edits.rend())
+        last_seen.insert(*last);
+    }
+  auto unseen = std::ranges::find_if(edits, [&](seq_t seq) { return !last_seen.contains(seq); });
+  return unseen != edits.end() ? *unseen : edits.front();
 }
 
 std::vector<seq_t> redaction::with_edits(seq_t target) {
@@ -202,8 +206,6 @@ void redaction::mark_gone(seq_t target) {
 void redaction::redact(seq_t target, wire::tombstone left) {
   auto& of = *subjects_.find(target);
   erase_words(target, left);
-  if (of.is == subject::message)
-    notes_.on_message_gone(target);
   mark_gone(target);
   log_.note_revision(target);
   log_.note_row_change();
@@ -273,23 +275,24 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
   }
   for (auto user : mentioned)
     log_.rows().erase(keys::mention(room_.id, user, target));
-  notes_.on_mentions_gone({mentioned.begin(), mentioned.end()});
+  if (subjects_.find(target)->is == subject::message)
+    notes_.on_redacted(target, mentioned);
   put_tombstones(all, left);
   if (!files.empty())
     put_namings(room_, log_, subjects_.find(target)->by,
                 left.expired ? log_.next_version() : left.by, std::move(files));
 }
 
-void redaction::drop_oldest_edit(seq_t target) {
+void redaction::drop_edit(seq_t target) {
   auto& of = *subjects_.find(target);
-  std::vector<seq_t> oldest{of.now.edits.front()};
-  of.now.edits.erase(of.now.edits.begin());
-  auto dropped = references_of(oldest);
+  std::vector<seq_t> edit{rows_->edit_to_drop};
+  std::erase(of.now.edits, rows_->edit_to_drop);
+  auto dropped = references_of(edit);
   auto kept = references_of(with_edits(target));
   erase_edit_terms(room_, log_, target, dropped.texts, kept.texts);
   if (!dropped.files.empty() && kept.files.empty())
     erase_file_terms(target);
-  put_tombstones(oldest, {wire::tombstone_kind::hidden});
+  put_tombstones(edit, {wire::tombstone_kind::hidden});
   put_namings(room_, log_, of.by, log_.next_version(), std::move(dropped.files));
   subjects_.write(target);
 }

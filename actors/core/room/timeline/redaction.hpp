@@ -34,11 +34,11 @@ public:
   /// The append with the tombstones is the one that is being built afterwards.
   void redact(seq_t target, wire::tombstone left);
 
-  /// Like know(), for drop_oldest_edit() of a message whose subject is known.
+  /// Like know(), for drop_edit() of a message whose subject is known.
   bool know_versions(seq_t target);
 
-  /// Makes a tombstone of the edit, and removes the terms and files that only it has.
-  void drop_oldest_edit(seq_t target);
+  /// Makes a tombstone of an old edit, and removes the terms and files that only it has.
+  void drop_edit(seq_t target);
 
   void finish();
 
@@ -51,6 +51,7 @@ private:
     std::map<key, uint64_t> gone;
     term_bitmaps bitmaps;
     std::map<seq_t, seq_t> reply_before; ///< For each reply: the one before it in its thread, or 0.
+    seq_t edit_to_drop = 0;
   };
 
   /// What some versions of a message have put into other rows.
@@ -60,6 +61,7 @@ private:
     std::vector<std::string> texts;
   };
 
+  seq_t edit_to_drop(seq_t target);
   std::vector<seq_t> with_edits(seq_t target);
   references references_of(std::span<const seq_t> versions) const;
   void put_tombstones(const std::vector<seq_t>& versions, wire::tombstone left);

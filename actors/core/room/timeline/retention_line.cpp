@@ -12,8 +12,8 @@
 
 namespace parley::core {
 
-retention_line::retention_line(room_state& room, room_log& log, lookups& reads)
-    : room_(room), log_(log), reads_(reads) {
+retention_line::retention_line(room_state& room, room_log& log, lookups& reads, push_notes& notes)
+    : room_(room), log_(log), reads_(reads), notes_(notes) {
   // nop
 }
 
@@ -163,6 +163,7 @@ void retention_line::reclaim_page(const rows& found) {
       auto last = named.empty() ? 0 : named.back().seq;
       put_namings(room_, log_, keeper, last | keys::outbox_of_age, std::move(named));
     }
+    notes_.on_deleted(found.results[0]);
     log_.rows().put(keys::reclaimed(room_.id), record::encode(record::counter{upto}));
     log_.rows().frees = true;
   });

@@ -2,6 +2,7 @@
 
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/timeline/find_place.hpp"
+#include "actors/core/room/timeline/push_notes.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
 namespace parley::core {
@@ -17,7 +18,7 @@ namespace parley::core {
 /// own, by which the store's compactions know what to drop (persistence/reclaiming.hpp).
 class retention_line {
 public:
-  retention_line(room_state& room, room_log& log, lookups& reads);
+  retention_line(room_state& room, room_log& log, lookups& reads, push_notes& notes);
 
   /// What an earlier life of the room has reclaimed.
   void load(seq_t reclaimed) noexcept {
@@ -61,6 +62,7 @@ private:
   room_state& room_;
   room_log& log_;
   lookups& reads_;
+  push_notes& notes_;
   seq_t reclaimed_ = 0;
   bool looked_ = false;
   bool looking_ = false;

@@ -128,6 +128,22 @@ BOOST_AUTO_TEST_CASE(all_are_mentioned_once_a_minute_and_by_members_if_the_owner
   BOOST_TEST(call_all("ada") == ec::none);
 }
 
+BOOST_AUTO_TEST_CASE(a_recalled_mention_of_all_can_be_corrected_once) {
+  make("ada", {"bob"});
+  auto recall = [this](seq_t seq) {
+    say("ada", change("ada", {seq, wire::revision_kind::recall}));
+  };
+  auto other = write("ada", "words");
+  BOOST_REQUIRE(call_all("ada") == ec::none);
+  recall(other);
+  BOOST_TEST(call_all("ada") != ec::none);
+  recall(other + 1);
+  auto correction = write("ada", "more words") + 1;
+  BOOST_TEST(call_all("ada") == ec::none);
+  recall(correction);
+  BOOST_TEST(call_all("ada") != ec::none);
+}
+
 BOOST_AUTO_TEST_CASE(pages_list_each_user_who_reacts_once) {
   make("ada", {"bob", "cyd", "dot"});
   auto seq = write("ada", "words");

@@ -46,6 +46,11 @@ struct fixture : with_clocks<room_on_disk> {
     return result;
   }
 
+  ptrdiff_t fan_outs_after_recall(seq_t seq) {
+    say("ada", change("ada", {seq, wire::revision_kind::recall}));
+    return std::ranges::count_if(notes_within(1min), &record::push_note::fan_out);
+  }
+
   static users named(const std::vector<record::push_note>& all) {
     BOOST_REQUIRE(all.size() == 1u);
     return {all[0].users.begin(), all[0].users.end()};
@@ -163,12 +168,37 @@ BOOST_AUTO_TEST_CASE(the_recall_of_a_message_that_notified_before_the_room_grew_
   auto late = write("ada", "more words");
   wake();
   turn_on();
-  auto fan_outs_after_recall = [this](seq_t seq) {
-    say("ada", change("ada", {seq, wire::revision_kind::recall}));
-    return std::ranges::count_if(notes_within(1min), &record::push_note::fan_out);
-  };
   BOOST_TEST(fan_outs_after_recall(late) == 0);
   BOOST_TEST(fan_outs_after_recall(early) == 1);
+}
+
+BOOST_AUTO_TEST_CASE(the_recall_of_a_message_from_before_format_13_reaches_all) {
+  rules.format = 13;
+  wake(); // Without a push app the row records nothing, like that of an earlier release.
+  auto early = write("ada", "words");
+  grow_to(257);
+  turn_on();
+  auto late = write("ada", "more words");
+  BOOST_TEST(fan_outs_after_recall(late) == 0);
+  BOOST_TEST(fan_outs_after_recall(early) == 1);
+}
+
+BOOST_AUTO_TEST_CASE(retention_tells_those_who_have_not_read_the_last_message) {
+  rules.keep = {{.seconds = 48 * 3600}};
+  wake();
+  turn_on();
+  write("ada", "replaced by the next one");
+  auto notes_after = [this](std::chrono::microseconds time) {
+    pass(time);
+    return notes_within(1s);
+  };
+  BOOST_TEST(notes_after(1h).size() == 1u);
+  auto last = write("ada", "words");
+  step(room_event{receipt{bob, {last, last}, {last, last}}});
+  BOOST_TEST(notes_after(1min).size() == 1u);
+  BOOST_TEST(notes_after(47h + 30min).empty());
+  BOOST_TEST(history("cyd").front().seq == last);
+  BOOST_TEST((named(notes_after(1h)) == users{cyd}));
 }
 
 BOOST_AUTO_TEST_CASE(a_ring_is_noted_at_once_but_not_twice_in_a_row_nor_among_many) {

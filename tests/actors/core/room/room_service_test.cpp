@@ -65,6 +65,23 @@ BOOST_AUTO_TEST_CASE(a_service_replies_and_changes_its_own_messages_where_it_is_
   BOOST_TEST(std::holds_alternative<wire::tombstone>(shown("bob", seq).body));
 }
 
+BOOST_AUTO_TEST_CASE(a_member_who_left_keeps_the_last_edit_that_they_saw) {
+  rules.format = 13;
+  make("ada", {"bob"});
+  auto seq = write("service", "thinking");
+  auto edit = [&](const std::string& words) {
+    return seq_of(ask("service", change("service", {seq, wire::revision_kind::edit, {{}, words}})));
+  };
+  auto first = edit("a draft");
+  edit("what bob saw");
+  say("bob", wire::leave{id});
+  for (int i = 1; i <= 20; ++i)
+    edit("version " + std::to_string(i));
+  BOOST_TEST(std::get<wire::revised>(shown("bob", seq).body).content.body == "what bob saw");
+  BOOST_TEST(std::get<wire::revised>(shown("ada", seq).body).content.body == "version 20");
+  BOOST_TEST(std::holds_alternative<wire::tombstone>(shown("ada", first).body));
+}
+
 BOOST_AUTO_TEST_CASE(what_a_service_repeats_is_stored_once) {
   make("ada", {"bob"});
   auto what = text("service", "once");
