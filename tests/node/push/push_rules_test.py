@@ -9,7 +9,7 @@ from typing import Any
 
 from websockets.exceptions import ConnectionClosed
 
-from app_backend import User, add_key
+from app_backend import User, add_key, unique
 from push_doubles import APPS, TOPIC, Phone, PushApp, wait_until
 
 
@@ -82,6 +82,15 @@ class LargeRooms(PushApp):
         self.does(self.ada.token, f"DELETE conversations/{room}/messages/{seq}")
         phone.gets(conversation=room, kind="deleted")
 
+    def test_retention_withdraws_a_mention_of_all(self) -> None:
+        room = self.large_room(self.ada, self.bob)
+        phone = self.phone(self.bob)
+        seq = self.send(self.key, room, "closed tomorrow", mention_all=True)
+        phone.gets(conversation=room, seq=seq, kind="mention")
+        self.does(self.key, f"PATCH rooms/{room}", {"keep": {"messages": 1}})
+        self.send(self.key, room, "chatter")
+        self.assertEqual(phone.gets(conversation=room, kind="withdrawal").badge, 0)
+
 
 class Tokens(PushApp):
     def assert_only_reaches(self, phone: Phone, gone: Phone) -> None:
@@ -131,6 +140,29 @@ class Tokens(PushApp):
         self.assertEqual((status, outcome["result"], phone.requests), (1, "unused", []))
         self.node.ctl("unlock", self.bob.name)
         self.catch_up(self.bob, phone)
+
+    def test_a_recall_reaches_a_suspended_tenant_and_a_new_message_does_not(self) -> None:
+        tenant = unique("school")
+        scopes = [f"--scope={x}" for x in ("users", "rooms", "act")]
+        bound = self.node.ctl("key", "add", unique("office"), "key", "--tenant", tenant, *scopes)
+        made = self.does(bound["key"], "POST users/id:bob/sessions", {})
+        user = User("id:bob", made["name"], f"{made['name']}~{made['token']}")
+        room = self.does(bound["key"], "PUT rooms/key:class",
+                         {"title": "class", "members": [user.name]})["room"]
+        phone = self.phone(user, login=user.token)
+        route = f"conversations/{room}/messages"
+
+        def backend(request: str, body: Any = None) -> Any:
+            return self.does(self.key, request, body, Parley_Tenant=tenant)
+
+        seq = backend(f"POST {route}", {"text": "wrong date"})["seq"]
+        phone.gets(conversation=room, seq=seq, kind="message")
+        self.does(add_key(self.node, "configure"), f"PUT tenants/{tenant}", {"suspended": True})
+        wait_until(lambda: self.push_test(user)[1][0]["result"] == "unused")
+        later = backend(f"POST {route}", {"text": "right date"})["seq"]
+        backend(f"DELETE {route}/{seq}")
+        phone.gets(conversation=room, seq=seq, kind="deleted")
+        self.assertNotIn(later, phone.shown(room))
 
     def test_temporary_devices_and_api_keys_cannot_register(self) -> None:
         made = self.does(self.key, f"POST users/{self.bob.id}/sessions", {"temporary": True})

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/push/alert_rules.hpp"
 
 #include "actors/core/inbox/list/mentions.hpp"
+#include "actors/core/inbox/push/push_tokens.hpp"
 #include "actors/core/policy/push_scope.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "schema/codec.hpp"
@@ -130,7 +131,8 @@ alert_rules::alert_rules(const inbox_state& state, presence& people, const recor
   mentions_.insert(seen.of_all.begin(), seen.of_all.end());
   std::erase_if(mentions_, [&](auto& x) {
     auto by = x.second.by;
-    return x.first <= box.read_seq || by == state.id || seen.excluded.is_uncounted(x.first)
+    return x.first <= box.read_seq || x.first < seen.first || by == state.id
+           || seen.excluded.is_uncounted(x.first)
            || (by && !people.is_among(by, state.privacy().mention));
   });
 }
@@ -205,8 +207,10 @@ uint32_t alert_rules::share() const {
 /// Picks among the messages that are newly noted, and those that were shown. The others between
 /// them came while the conversation was muted.
 alert_rules::pick alert_rules::newest_unread(const record::alerted& x, seq_t noted) const {
+  auto is_paused = !why_pushes_pause(state_).empty();
   auto is_candidate = [&](seq_t seq) {
-    return seq > box_.read_seq && (seq <= x.highest || (seq > x.noted && seq <= noted));
+    return seq > box_.read_seq
+           && (is_paused ? seq == x.shown : seq <= x.highest || (seq > x.noted && seq <= noted));
   };
   seq_t newest = 0;
   for (auto& [seq, message] : seen_.messages)
@@ -214,7 +218,7 @@ alert_rules::pick alert_rules::newest_unread(const record::alerted& x, seq_t not
       newest = seq;
   for (auto& [seq, mention] : mentions_)
     if (is_candidate(seq) && seen_.find(seq) == nullptr && !mention.silent
-        && !seen_.hidden.contains(seq) && seq >= seen_.first)
+        && !seen_.hidden.contains(seq))
       newest = std::max(newest, seq);
   if (newest == 0)
     return {};
@@ -227,7 +231,8 @@ alert_rules::pick alert_rules::choose(const record::alerted& x, const noted_mess
   if (!why_none().empty())
     return {};
   auto result = newest_unread(x, notes.seq);
-  auto call = seen_.find(std::max(notes.ring, x.kind == alert_kind::ring ? x.shown : 0));
+  auto new_call = why_pushes_pause(state_).empty() ? notes.ring : 0;
+  auto call = seen_.find(std::max(new_call, x.kind == alert_kind::ring ? x.shown : 0));
   if (call != nullptr && call->seq >= std::max({result.seq, x.highest, box_.read_seq})
       && why_not(*call).empty() && state_.now.trusted() < after(call->time, limits::ring_for))
     return {alert_kind::ring, call->seq};

@@ -298,7 +298,8 @@ void alert_sender::test(uint64_t ticket) {
         shared->all[at].facts.emplace_back("result", result);
         shared->all[at].facts.emplace_back("reason", reason);
       };
-      if (auto why = token.voip ? "a VoIP token gets only rings" : tokens_.why_unused(token);
+      if (auto why = token.voip ? "a VoIP token gets only rings"
+                                : tokens_.why_unused(token, push_kind::test);
           !why.empty()) {
         note("unused", why);
         continue;

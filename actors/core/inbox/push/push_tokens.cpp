@@ -169,15 +169,20 @@ const push_app* push_tokens::app_named(std::string_view name) const {
   return state_.settings ? state_.settings->push.find(name) : nullptr;
 }
 
-std::string_view push_tokens::why_unused(const record::push_token& x) const {
+std::string_view why_pushes_pause(const inbox_state& state) {
+  if (state.tenant_policy.state() == wire::tenant_state::suspended)
+    return "the tenant is suspended";
+  return state.is_locked() ? "the account is locked" : "";
+}
+
+std::string_view push_tokens::why_unused(const record::push_token& x, push_kind kind) const {
   auto app = app_named(x.app);
   if (app == nullptr || !fits(x.kind, *app))
     return "the app was removed";
   if (app->off)
     return "the app is off";
-  if (state_.tenant_policy.state() == wire::tenant_state::suspended)
-    return "the tenant is suspended";
-  return state_.is_locked() ? "the account is locked" : "";
+  auto removes = kind == push_kind::deleted || kind == push_kind::withdrawal;
+  return removes ? "" : why_pushes_pause(state_);
 }
 
 std::string_view push_tokens::why_no_device() const {
@@ -185,7 +190,7 @@ std::string_view push_tokens::why_no_device() const {
   for (auto& device : row_.devices)
     for (auto& x : device.tokens)
       if (!x.voip && !result.empty())
-        result = why_unused(x);
+        result = why_unused(x, push_kind::message);
   return result;
 }
 
@@ -201,7 +206,7 @@ const record::push_token* push_tokens::token_for(device_id device, push_kind kin
     auto takes = x.voip
                    ? kind == push_kind::ring && !is_quiet(row_.quiet_hours, state_.now.trusted())
                    : !is_invisible || x.kind != record::token_kind::subscription;
-    if (takes && why_unused(x).empty() && (result == nullptr || x.voip))
+    if (takes && why_unused(x, kind).empty() && (result == nullptr || x.voip))
       result = &x;
   }
   return result;

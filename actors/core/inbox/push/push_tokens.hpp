@@ -8,6 +8,9 @@
 
 namespace parley::core {
 
+/// Returns why devices get only pushes that remove a message's text, or an empty string.
+std::string_view why_pushes_pause(const inbox_state& state);
+
 /// The push tokens of the user's devices, and the quiet hours. A token counts while the account has
 /// its device, so logouts, revocations and expiry know nothing of push. Each token that comes or
 /// goes has an outbox row for the book of its owner (token_owners.hpp).
@@ -40,7 +43,7 @@ public:
   const record::push_token* token_for(device_id device, push_kind kind) const;
 
   /// Returns why nothing is sent to a token now, or an empty text.
-  std::string_view why_unused(const record::push_token& x) const;
+  std::string_view why_unused(const record::push_token& x, push_kind kind) const;
 
   /// Returns why no device of the user gets a message now, or an empty text.
   std::string_view why_no_device() const;
