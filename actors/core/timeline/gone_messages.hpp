@@ -65,6 +65,14 @@ struct excluded_messages {
     return result;
   }
 
+  /// Returns how many messages count from `first`, the oldest that retention keeps, up to the head.
+  uint64_t counted_from(const wire::message& first, seq_t head, ordinal_t head_ordinal) const {
+    auto counts =
+      std::holds_alternative<wire::content>(first.body) && !first.apart && !is_uncounted(first.seq);
+    return head_ordinal - std::min(head_ordinal, first.ordinal + count(first.seq, head))
+           + (counts ? 1 : 0);
+  }
+
   bool is_uncounted(seq_t seq) const {
     return std::ranges::binary_search(uncounted, seq, {}, seq_of);
   }

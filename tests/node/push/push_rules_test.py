@@ -26,6 +26,18 @@ class Additions(PushApp):
         self.assertIn("parcel.caf", str(phone.requests))
         self.assertNotRegex(str(discreet.gets(seq=seq).words), "Parcel|Monday")
 
+    def test_the_badge_omits_what_retention_has_deleted(self) -> None:
+        room = self.managed_room(self.ada, self.bob)
+        phone = self.phone(self.bob)
+        for _ in range(50):
+            self.send(self.key, room, "words", alert="none")
+        self.does(self.key, f"PATCH rooms/{room}", {"keep": {"messages": 40}})
+        route = f"GET conversations/{room}/messages?limit=100"
+        wait_until(lambda: str(self.does(self.bob.token, route)).count("'words'") == 40)
+        self.does(self.key, f"PATCH rooms/{room}", {"keep": {}})
+        seq = self.send(self.key, room, "one more")
+        self.assertEqual(phone.gets(conversation=room, seq=seq).badge, 41)
+
     def test_a_reply_apart_notifies_only_the_followers_of_its_thread(self) -> None:
         self.does(add_key(self.node, "configure"), "PUT room-types/team", {"threads_apart": True})
         other = self.user()

@@ -53,11 +53,7 @@ struct unread_counter::reading {
     if (!stored)
       return 0;
     auto& x = std::get<wire::message>(stored->body);
-    auto is_unread =
-      std::holds_alternative<wire::content>(x.body) && !x.apart && !excluded.is_uncounted(first);
-    auto later =
-      head_ordinal - std::min(head_ordinal, x.ordinal + excluded.count(first, counts.head));
-    return std::min(behind, later + (is_unread ? 1 : 0));
+    return std::min(behind, excluded.counted_from(x, counts.head, head_ordinal));
   }
 };
 

@@ -73,6 +73,10 @@ void alert_reviews::finish(conversation_id id, cause why, const rows& found) {
   if (seen.is_member && seen.read > listed.box.read_seq
       && std::exchange(why.notes.own, seen.read) == 0 && seen.find(seen.read) == nullptr)
     return start(id, why);
+  if (seen.first > listed.box.read_seq + 1 && seen.first <= seen.head.seq
+      && std::exchange(why.notes.first, seen.first) != seen.first
+      && seen.find(seen.first) == nullptr)
+    return start(id, why);
   for (auto& [seq, message] :
        seen.messages) // Without a device online, nothing else tells of these.
     if (message.sender == state_.id && message.counter != 0 && !message.apart

@@ -27,6 +27,7 @@ enum excerpt_part : uint8_t {
   of_shown,
   of_ring,
   of_own,
+  of_first,
   of_hidden,
   of_names,
   of_everybody,
@@ -72,6 +73,7 @@ std::vector<query> conversation_excerpt::queries(conversation_id id, user_id use
                             {keys::messages(id, now.shown, now.shown)},
                             {keys::messages(id, notes.ring, notes.ring)},
                             {keys::messages(id, notes.own, notes.own)},
+                            {keys::messages(id, notes.first, notes.first)},
                             {keys::hidden(id, user, unread, upto), limits::mentions_counted}};
   add_mention_queries(id, user, box.read_seq + 1, UINT64_MAX - 1, limits::mentions_counted, result);
   result.push_back(gone_behind(id, box.read_seq));
@@ -100,7 +102,7 @@ conversation_excerpt::conversation_excerpt(const rows& found)
       if (auto own = record::decode<record::follower>(x.value.bytes()); own && own->following)
         followed[~keys::seq_at_end(x.key.bytes())] = std::max(own->read, member->threads_read);
   }
-  for (auto part : {of_recent, of_shown, of_ring, of_own})
+  for (auto part : {of_recent, of_shown, of_ring, of_own, of_first})
     for (auto& x : found.results[part])
       if (auto message = message_in_row(x))
         messages.emplace(message->seq, *message);
@@ -142,8 +144,13 @@ bool alert_rules::counts_only_mentions() const {
 }
 
 uint64_t alert_rules::unread() const {
-  auto settled = box_.read_ordinal + seen_.excluded.count(box_.read_seq, seen_.head.seq);
-  return box_.left == 0 ? seen_.head.ordinal - std::min(seen_.head.ordinal, settled) : 0;
+  auto& head = seen_.head;
+  if (box_.left != 0 || seen_.first > head.seq)
+    return 0;
+  if (auto first = seen_.find(seen_.first); first != nullptr && first->seq > box_.read_seq + 1)
+    return seen_.excluded.counted_from(*first, head.seq, head.ordinal);
+  auto settled = box_.read_ordinal + seen_.excluded.count(box_.read_seq, head.seq);
+  return head.ordinal - std::min(head.ordinal, settled);
 }
 
 /// Returns the rule by which no message of the conversation notifies, or an empty one.

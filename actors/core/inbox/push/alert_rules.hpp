@@ -16,7 +16,8 @@ struct noted_messages {
   seq_t seq = 0;  ///< The highest one.
   seq_t ring = 0; ///< The highest one that is a call.
   std::optional<bool> crowded{};
-  seq_t own = 0; ///< A message of the user that lies outside the others which are read.
+  seq_t own = 0;   ///< A message of the user that lies outside the others which are read.
+  seq_t first = 0; ///< The oldest record that retention keeps, if it has deleted unread ones.
 };
 
 /// The rows of a conversation that a review reads. The messages point into them.
