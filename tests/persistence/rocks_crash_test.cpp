@@ -121,8 +121,16 @@ BOOST_AUTO_TEST_CASE(an_encrypted_store_loses_nothing_either) {
 
 BOOST_AUTO_TEST_CASE(what_was_written_behind_is_as_some_flush_found_it) {
   options.memtable_bytes = 1 << 20;
-  auto last = write_and_kill(dir, options, 1, 3000, "behind");
-  auto rows = open();
+  uint64_t last = 0;
+  std::unique_ptr<store> rows;
+  // A flush runs in the background, so the kill may come before the first one has ended.
+  for (uint64_t count = 3000; !rows || !read_row(*rows, keys::applied({5})); count *= 2) {
+    BOOST_REQUIRE(count < 100'000u);
+    rows.reset();
+    std::filesystem::remove_all(dir);
+    last = write_and_kill(dir, options, 1, count, "behind");
+    rows = open();
+  }
   auto found = numbers(*rows, keys::messages(conversation_in(5), 1, 1 << 30));
   auto applied = read_row(*rows, keys::applied({5}));
   BOOST_REQUIRE(applied);
