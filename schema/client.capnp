@@ -563,7 +563,7 @@ enum ErrorCode {
   unknownFile @41;
   # The file does not exist, or the user may not read it or name it in a message.
   quotaExceeded @42;
-  # The user's files would exceed `--file-quota` or `files_per_user`.
+  # The request would exceed `--file-quota`, `files_per_user`, or a tenant's quota of users or files.
   fileDamaged @43;
   # The bytes on disk differ from those that were stored.
   blocked @44;
@@ -599,11 +599,11 @@ enum ErrorCode {
   tooManyConnections @56;
   # The client's address has as many connections as `--connections-per-address` allows.
   locked @57;
-  # An operator or a backend has locked the account, so nobody can log in to it.
+  # An operator or a backend has locked the account, or suspended its tenant.
   kicked @58;
   # An operator ended the connection. The device may connect again.
   refused @59;
-  # The before-send hook has refused the request.
+  # A word list or the before-send hook has refused the request.
   staleKeys @60;
   # The conversation has another epoch, or its members have changed since the last commit. Nothing
   # was changed. Read the key log, and try again with the same client message id.

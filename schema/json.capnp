@@ -663,7 +663,7 @@ struct Event $json("WebhookEvent") $tag("type") {
     contactAccepted @28 :ContactData $json("contact.accepted");
     # Two users have become contacts.
     eventsLost @29 :LossData $json("events.lost");
-    # Retention deleted messages before their events were sent. This event passes every filter of
+    # Messages were deleted before their events were sent. This event passes every filter of
     # event types.
     webhookTest @30 :TestData $json("webhook.test");
     # An operator tests the webhook.

@@ -77,7 +77,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "continuous backup lags by more than a minute, as {{ $labels.instance }} knows it"
-          description: "The loss of all nodes would cost that much. `parleyctl backup list` says why. See docs/operate/continuous-backup.md#when-shipping-stops."
+          description: "Losing all nodes now would lose the unshipped changes. `parleyctl backup list` says why. See docs/operate/continuous-backup.md#when-shipping-stops."
       - alert: ParleyBackupNotVerified
         expr: parley_backup_verify_failed > 0
         labels: {severity: ticket}
@@ -89,13 +89,13 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} was restored, and is neither a copy nor has taken over"
-          description: "If it replaces the original, run `parleyctl backup take-over`. If it runs beside the original, restore into an empty directory with `--restore-as copy`. See docs/operate/backups.md#a-restore-that-says-neither."
+          description: "If this restore replaces the original, run `parleyctl backup take-over`. If it runs beside the original, restore into an empty directory with `--restore-as copy`. See docs/operate/backups.md#a-restore-that-says-neither."
       - alert: ParleyRestoreUnreviewed
         expr: parley_restore_unreviewed > 0
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} was restored to an earlier moment, so revoked keys may work again"
-          description: "`parleyctl backup review` lists them. Give `--revoke` to end that access again, or `--accept` to keep it. See docs/operate/recovery.md#review-access."
+          description: "`parleyctl backup review` lists the undone revocations. `--revoke` repeats them, and `--accept` does not. See docs/operate/recovery.md#review-access."
       - alert: ParleySettingsDiffer
         expr: parley_settings_differ > 0
         for: 1h
@@ -123,7 +123,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "the certificate of {{ $labels.instance }} for {{ $labels.of }}, or its authority, ends within two weeks"
-          description: "Renew the certificate for clients, operators or nodes. If it lasts longer, renew its authority: `openssl x509 -enddate` shows the end of each. See docs/operate/cluster.md#keys-and-certificates."
+          description: "Renew the certificate for clients, operators or nodes. If its CA expires first, renew that: `openssl x509 -enddate` shows the end of each. See docs/operate/cluster.md#keys-and-certificates."
       - alert: ParleyWithoutLeader
         expr: parley_groups_without_leader > 0
         for: 1m

@@ -31,7 +31,7 @@ inline constexpr size_t reactions_per_message = 32;
 inline constexpr size_t reactions_per_member = 8;
 
 /// Edits of one message: a recall rewrites them all in one append, and they may be
-/// texts of full length. A service's further edits each drop the oldest one.
+/// texts of full length. A service's further edits each drop an older one.
 inline constexpr size_t edits_per_message = 8;
 
 /// Results of requests that have a name which a room keeps in memory; others are read again.

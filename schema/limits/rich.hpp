@@ -32,7 +32,7 @@ inline constexpr size_t selected_per_page = 64;
 /// Pinned messages of a room. Its row has their seqs, and is written with each change.
 inline constexpr size_t pins_per_room = 50;
 
-/// The pause between two messages of a room that mention all members.
+/// The pause between two mentions of all members in a room, unless the first one was recalled.
 inline constexpr auto mention_all_every = 60s;
 
 /// The shortest and the longest time after which messages disappear.

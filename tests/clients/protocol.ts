@@ -3,16 +3,16 @@
 export const features = {
   store: "keeps outbox and cursors on disk",
   views: "live views and list",
-  grow: "writes growing messages",
-  growing: "shows growing messages",
+  grow: "writes streamed messages",
+  growing: "shows streamed messages",
   background: "follows the app into the background",
   stall: "lets a slow consumer lag",
   surrogates: "repairs lone surrogates",
-  can: "follows permissions",
+  can: "keeps permissions current",
   cache: "starts offline from a cache",
   outbox: "one outbox for files, edits and read marks",
-  windows: "views page, with threads and receipts",
-  life: "follows network and push",
+  windows: "has paginated views, with threads and receipts",
+  life: "handles network changes and push tokens",
 };
 
 export type Feature = keyof typeof features;

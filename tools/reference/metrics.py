@@ -22,7 +22,7 @@ NAME = r'"((?:parley|process)_\w+)"'
 # The groups are the function, the name, the help text and the type, if the call has one.
 CALL = re.compile(rf"(\w+)\(\s*{NAME},\s*({STRING}),\s*(?:MetricType::(\w+))?")
 # A list of labels looks like {{"name", value}, {"name", value}}.
-LABELS = re.compile(r'\{\{".*?\}\}', re.DOTALL)
+LABELS = re.compile(r'\{\{".*?\}\}(?!,\s*\{")', re.DOTALL)
 LABEL = re.compile(r'\{"(\w+)",')
 # The groups are the name and the help text of an entry of `counted_names`.
 COUNTED = re.compile(rf'\{{"(\w+)",\s*({STRING})\}}')

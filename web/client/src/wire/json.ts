@@ -1596,7 +1596,7 @@ export type Error = {
  * - `dissolved`: The room was dissolved.
  * - `bad_file`: The uploaded bytes do not match the hash of the file.
  * - `unknown_file`: The file does not exist, or the user may not read it or name it in a message.
- * - `quota_exceeded`: The user's files would exceed `--file-quota` or `files_per_user`.
+ * - `quota_exceeded`: The request would exceed `--file-quota`, `files_per_user`, or a tenant's quota of users or files.
  * - `file_damaged`: The bytes on disk differ from those that were stored.
  * - `blocked`: The user has blocked the other user.
  * - `not_contact`: The request is allowed only between contacts.
@@ -1616,9 +1616,9 @@ export type Error = {
  * accounts from the address.
  * - `too_fast`: The user made this request too often, or too soon. Nothing was changed.
  * - `too_many_connections`: The client's address has as many connections as `--connections-per-address` allows.
- * - `locked`: An operator or a backend has locked the account, so nobody can log in to it.
+ * - `locked`: An operator or a backend has locked the account, or suspended its tenant.
  * - `kicked`: An operator ended the connection. The device may connect again.
- * - `refused`: The before-send hook has refused the request.
+ * - `refused`: A word list or the before-send hook has refused the request.
  * - `stale_keys`: The conversation has another epoch, or its members have changed since the last commit. Nothing was
  * changed. Read the key log, and try again with the same client message id.
  * - `sealed_only`: The conversation is sealed, so it accepts no plain content and shares no history.
@@ -1745,7 +1745,7 @@ export type EventMessage = {
   keep?: Retention;
 };
 
-/** Retention deleted messages before their events were sent. This event passes every filter of event types. */
+/** Messages were deleted before their events were sent. This event passes every filter of event types. */
 export type EventsLostEvent = {
   /** The id of the event. A repeat of the event has the same id. */
   id: string;

@@ -115,7 +115,7 @@ export const rules: Record<string, Rule> = {
     when: above("backup_lag_seconds", 60), for: "5m", severity: "ticket",
     summary: "continuous backup lags by more than a minute, as {{ $labels.instance }} knows it",
     text: "continuous backup lags by more than a minute",
-    advice: "The loss of all nodes would cost that much. `parleyctl backup list` says why.",
+    advice: "Losing all nodes now would lose the unshipped changes. `parleyctl backup list` says why.",
     page: "continuous-backup.md#when-shipping-stops",
   },
   ParleyBackupNotVerified: {
@@ -129,7 +129,7 @@ export const rules: Record<string, Rule> = {
     when: above("restore_undecided", 0), severity: "ticket",
     summary: "{{ $labels.instance }} was restored, and is neither a copy nor has taken over",
     text: "the restore is neither a copy nor a takeover",
-    advice: "If it replaces the original, run `parleyctl backup take-over`. "
+    advice: "If this restore replaces the original, run `parleyctl backup take-over`. "
       + "If it runs beside the original, restore into an empty directory with `--restore-as copy`.",
     page: "backups.md#a-restore-that-says-neither",
   },
@@ -137,7 +137,7 @@ export const rules: Record<string, Rule> = {
     when: above("restore_unreviewed", 0), severity: "page",
     summary: "{{ $labels.instance }} was restored to an earlier moment, so revoked keys may work again",
     text: "the restore has undone later revocations and erasures",
-    advice: "`parleyctl backup review` lists them. Give `--revoke` to end that access again, or `--accept` to keep it.",
+    advice: "`parleyctl backup review` lists the undone revocations. `--revoke` repeats them, and `--accept` does not.",
     page: "recovery.md#review-access",
   },
   ParleySettingsDiffer: {
@@ -169,7 +169,7 @@ export const rules: Record<string, Rule> = {
     summary: "the certificate of {{ $labels.instance }} for {{ $labels.of }}, or its authority, ends within two weeks",
     text: "a certificate or its authority ends within two weeks",
     advice: "Renew the certificate for clients, operators or nodes. "
-      + "If it lasts longer, renew its authority: `openssl x509 -enddate` shows the end of each.",
+      + "If its CA expires first, renew that: `openssl x509 -enddate` shows the end of each.",
     page: "cluster.md#keys-and-certificates",
   },
   ParleyWithoutLeader: {

@@ -1270,8 +1270,8 @@ class EventMessage(Model):
 
 
 class EventsLostEvent(Model):
-    """Retention deleted messages before their events were sent. This event passes every filter
-    of event types."""
+    """Messages were deleted before their events were sent. This event passes every filter of
+    event types."""
 
     id: str
     """The id of the event. A repeat of the event has the same id."""

@@ -185,7 +185,7 @@ abstract final class ErrorCode {
   static const badFile = 'bad_file';
   /// The file does not exist, or the user may not read it or name it in a message.
   static const unknownFile = 'unknown_file';
-  /// The user's files would exceed `--file-quota` or `files_per_user`.
+  /// The request would exceed `--file-quota`, `files_per_user`, or a tenant's quota of users or files.
   static const quotaExceeded = 'quota_exceeded';
   /// The bytes on disk differ from those that were stored.
   static const fileDamaged = 'file_damaged';
@@ -219,11 +219,11 @@ abstract final class ErrorCode {
   static const tooFast = 'too_fast';
   /// The client's address has as many connections as `--connections-per-address` allows.
   static const tooManyConnections = 'too_many_connections';
-  /// An operator or a backend has locked the account, so nobody can log in to it.
+  /// An operator or a backend has locked the account, or suspended its tenant.
   static const locked = 'locked';
   /// An operator ended the connection. The device may connect again.
   static const kicked = 'kicked';
-  /// The before-send hook has refused the request.
+  /// A word list or the before-send hook has refused the request.
   static const refused = 'refused';
   /// The conversation has another epoch, or its members have changed since the last commit. Nothing was changed.
   /// Read the key log, and try again with the same client message id.

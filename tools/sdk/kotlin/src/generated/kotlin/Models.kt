@@ -281,7 +281,7 @@ object ErrorCode {
     const val BAD_FILE = "bad_file"
     /** The file does not exist, or the user may not read it or name it in a message. */
     const val UNKNOWN_FILE = "unknown_file"
-    /** The user's files would exceed `--file-quota` or `files_per_user`. */
+    /** The request would exceed `--file-quota`, `files_per_user`, or a tenant's quota of users or files. */
     const val QUOTA_EXCEEDED = "quota_exceeded"
     /** The bytes on disk differ from those that were stored. */
     const val FILE_DAMAGED = "file_damaged"
@@ -323,11 +323,11 @@ object ErrorCode {
     const val TOO_FAST = "too_fast"
     /** The client's address has as many connections as `--connections-per-address` allows. */
     const val TOO_MANY_CONNECTIONS = "too_many_connections"
-    /** An operator or a backend has locked the account, so nobody can log in to it. */
+    /** An operator or a backend has locked the account, or suspended its tenant. */
     const val LOCKED = "locked"
     /** An operator ended the connection. The device may connect again. */
     const val KICKED = "kicked"
-    /** The before-send hook has refused the request. */
+    /** A word list or the before-send hook has refused the request. */
     const val REFUSED = "refused"
     /**
      * The conversation has another epoch, or its members have changed since the last commit. Nothing was
@@ -2024,7 +2024,7 @@ data class EventMessage(
         annotation, tally, keepsUnread)
 }
 
-/** Retention deleted messages before their events were sent. This event passes every filter of event types. */
+/** Messages were deleted before their events were sent. This event passes every filter of event types. */
 @Serializable
 data class EventsLostEvent(
     /** The id of the event. A repeat of the event has the same id. */

@@ -214,7 +214,7 @@ public struct ErrorCode: OpenEnum {
     public static var badFile: Self { Self(rawValue: "bad_file") }
     /// The file does not exist, or the user may not read it or name it in a message.
     public static var unknownFile: Self { Self(rawValue: "unknown_file") }
-    /// The user's files would exceed `--file-quota` or `files_per_user`.
+    /// The request would exceed `--file-quota`, `files_per_user`, or a tenant's quota of users or files.
     public static var quotaExceeded: Self { Self(rawValue: "quota_exceeded") }
     /// The bytes on disk differ from those that were stored.
     public static var fileDamaged: Self { Self(rawValue: "file_damaged") }
@@ -248,11 +248,11 @@ public struct ErrorCode: OpenEnum {
     public static var tooFast: Self { Self(rawValue: "too_fast") }
     /// The client's address has as many connections as `--connections-per-address` allows.
     public static var tooManyConnections: Self { Self(rawValue: "too_many_connections") }
-    /// An operator or a backend has locked the account, so nobody can log in to it.
+    /// An operator or a backend has locked the account, or suspended its tenant.
     public static var locked: Self { Self(rawValue: "locked") }
     /// An operator ended the connection. The device may connect again.
     public static var kicked: Self { Self(rawValue: "kicked") }
-    /// The before-send hook has refused the request.
+    /// A word list or the before-send hook has refused the request.
     public static var refused: Self { Self(rawValue: "refused") }
     /// The conversation has another epoch, or its members have changed since the last commit. Nothing was changed.
     /// Read the key log, and try again with the same client message id.
