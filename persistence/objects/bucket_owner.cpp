@@ -70,6 +70,11 @@ status bucket_owner::read(std::optional<owner>& out) const {
   return found.code == ec::unknown_file ? status{} : found;
 }
 
+status bucket_owner::write(const owner& x) const {
+  std::lock_guard lock{writing_};
+  return objects_.put(owner_object, x.text());
+}
+
 // -- while the node runs ----------------------------------------------------------------------
 
 status bucket_owner::admit(const standing& x, bucket_rights& out) {
@@ -97,6 +102,7 @@ bool bucket_owner::is_admitted() {
 }
 
 status bucket_owner::rekey() {
+  std::lock_guard lock{writing_};
   std::string text;
   auto found = objects_.under_first_key().get(owner_object, text);
   if (found.code != ec::forbidden)
@@ -115,7 +121,7 @@ status bucket_owner::judge(const standing& x, bucket_rights& out) const {
     return {};
   if (!found || (x.self.copy && found == self.before_its_start())) {
     auto may_claim = found ? status{} : check_unowned(x);
-    return may_claim.ok() ? objects_.put(owner_object, self.text()) : may_claim;
+    return may_claim.ok() ? write(self) : may_claim;
   }
   out = bucket_rights::guest;
   return refusal_by(*found, x);
@@ -185,7 +191,7 @@ status bucket_owner::begin_restore(const standing& x, size_t founders) {
     auto is_empty = check_empty();
     done = read(found); // Another founder writes OWNER before its first file.
     if (done.ok() && !found)
-      return is_empty.ok() ? objects_.put(owner_object, owner::of(x).text()) : is_empty;
+      return is_empty.ok() ? write(owner::of(x)) : is_empty;
   }
   auto may_be_own = found && x.self.copy && found->before_its_start() == owner::of(x)
                     && (founders > 1 || found->id == incarnation::undrawn);
@@ -219,7 +225,7 @@ status bucket_owner::take_over(const standing& x) {
     done = put_fence(objects_, x, x.self.parent);
   if (done.ok() && found)
     done = put_fence(objects_, x, found->id);
-  return done.ok() ? objects_.put(owner_object, owner::of(x).text()) : done;
+  return done.ok() ? write(owner::of(x)) : done;
 }
 
 } // namespace parley

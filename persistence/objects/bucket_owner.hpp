@@ -59,6 +59,7 @@ private:
   struct owner;
 
   status read(std::optional<owner>& out) const;
+  status write(const owner& x) const;
   status judge(const standing& x, bucket_rights& out) const;
   status check_takeover(const standing& x, std::optional<owner>& found) const;
   status check_unowned(const standing& x) const;
@@ -69,6 +70,7 @@ private:
 
   checked_objects& objects_;
   std::filesystem::path note_;
+  mutable std::mutex writing_; ///< A slow write with an older key must not end after rekey().
   std::mutex mutex_;
   std::optional<status> verdict_;
 };

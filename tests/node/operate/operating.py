@@ -151,12 +151,19 @@ class Chain(threading.Thread):
             node.account(friend)
         self.acknowledged = []  # The time of each, in microseconds.
         self.over = threading.Event()
+        self.failure = None
         self.start()
 
     def content_of(self, number):
         return hashlib.shake_128(f"{self.user} {number}".encode()).digest(3000)
 
     def run(self):
+        try:
+            self.write()
+        except AssertionError as failure:
+            self.failure = failure
+
+    def write(self):
         while not self.over.wait(self.pause):
             number = len(self.acknowledged)
             to = "@" + self.friends[number % len(self.friends)]
@@ -174,6 +181,8 @@ class Chain(threading.Thread):
     def end(self):
         self.over.set()
         self.join()
+        if self.failure:
+            raise self.failure
 
     def restored_at(self, node):
         """Returns the numbers that a node has, sorted, and checks their order and their files."""

@@ -6,6 +6,9 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <atomic>
+#include <future>
+
 BOOST_AUTO_TEST_SUITE(file_bucket_rekey_test)
 
 using namespace parley;
@@ -64,6 +67,42 @@ struct file_under_an_old_key {
   }
 };
 
+/// Its first write ends only when the test lets it.
+struct slow_store : object_store {
+  explicit slow_store(const std::filesystem::path& dir) : objects(dir) {
+    // nop
+  }
+
+  status put(const std::string& name, std::string_view bytes) override {
+    if (is_first.exchange(false)) {
+      has_begun.set_value();
+      may_end.get_future().wait();
+    }
+    return objects.put(name, bytes);
+  }
+
+  status get(const std::string& name, std::string& out) override {
+    return objects.get(name, out);
+  }
+
+  status list(const std::string& prefix, std::vector<std::string>& out) override {
+    return objects.list(prefix, out);
+  }
+
+  status remove(const std::string& name) override {
+    return objects.remove(name);
+  }
+
+  std::string warning_of_versions() override {
+    return {};
+  }
+
+  directory_store objects;
+  std::atomic<bool> is_first = true;
+  std::promise<void> has_begun;
+  std::promise<void> may_end;
+};
+
 } // namespace
 
 BOOST_FIXTURE_TEST_SUITE(claims, file_under_an_old_key)
@@ -74,6 +113,31 @@ BOOST_AUTO_TEST_CASE(a_sweep_keeps_a_named_file_with_and_without_its_key) {
   BOOST_TEST(missing_at_sweep({newer, older}) == 0u);
   BOOST_TEST(missing_at_sweep({newer}) == 1u);
   BOOST_TEST(opens_with(older));
+}
+
+BOOST_AUTO_TEST_CASE(a_slow_claim_does_not_restore_the_older_key) {
+  auto store = std::make_shared<slow_store>(dir.path());
+  checked_objects slow{store, "", used};
+  bucket_owner owner{slow, {}};
+  auto admit = [&owner] {
+    auto rights = bucket_rights::guest;
+    standing self;
+    self.deployment = "chat";
+    return owner.admit(self, rights).ok();
+  };
+  auto claim = std::async(std::launch::async, admit);
+  store->has_begun.get_future().wait();
+  auto rotation = std::async(std::launch::async, [&] {
+    auto is_admitted = admit();
+    used.set({newer, older});
+    return is_admitted && owner.rekey().ok();
+  });
+  rotation.wait_for(std::chrono::milliseconds{200}); // Time enough to overtake the claim.
+  store->may_end.set_value();
+  BOOST_TEST(claim.get());
+  BOOST_TEST(rotation.get());
+  used.set({newer});
+  BOOST_TEST(admit());
 }
 
 BOOST_AUTO_TEST_CASE(sweeps_and_erasures_reach_an_older_key) {
