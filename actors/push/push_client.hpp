@@ -2,6 +2,8 @@
 
 #include "actors/core/push/request.hpp"
 #include "actors/core/webhooks/address_rules.hpp"
+#include "schema/limits/push.hpp"
+#include "schema/limits/push_providers.hpp"
 
 #include <functional>
 #include <memory>
@@ -16,7 +18,7 @@ namespace parley {
 ///
 /// A name is resolved in a thread of its own, and every address of it is checked. libcurl connects
 /// to one of those and resolves nothing. It follows no redirect, and takes no proxy from the
-/// environment. A request without an answer ends after limits::push_answer_within.
+/// environment. A request without an answer ends after `answer_within`.
 ///
 /// libcurl repeats a request whose connection has ended under it, so a provider may get one twice.
 /// Version 7.88 also resets each finished stream, for which some servers end a busy connection.
@@ -28,6 +30,9 @@ public:
 
     /// The IP addresses of a host; by default the system is asked. It may outlive the client.
     std::function<std::vector<std::string>(const std::string&)> resolve{};
+
+    std::chrono::seconds connect_within = limits::push_connect_within;
+    std::chrono::seconds answer_within = limits::push_answer_within;
   };
 
   /// Starts the thread, which calls `on_answers` when there are answers again after `take_answers`.

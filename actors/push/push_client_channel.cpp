@@ -204,12 +204,12 @@ void push_channel::on_socket(int socket, uint32_t events) {
 }
 
 void push_channel::work(clock::time_point now) {
-  while (!running_.empty() && running_.begin()->second->since + limits::push_answer_within <= now) {
+  while (!running_.empty() && running_.begin()->second->since + shared_.how.answer_within <= now) {
     auto overdue = std::move(running_.extract(running_.begin()).mapped());
     curl_multi_remove_handle(multi_, overdue->easy.get());
     is_deaf_ = is_deaf_ || answered_at_ < overdue->since;
     fail(*overdue, ending::broken,
-         "no answer in " + std::to_string(limits::push_answer_within.count()) + " s");
+         "no answer in " + std::to_string(shared_.how.answer_within.count()) + " s");
   }
   start_waiting(now);
   if (curl_due_ > clock::now())
@@ -226,18 +226,18 @@ void push_channel::work(clock::time_point now) {
 push_channel::clock::time_point push_channel::next_deadline() const {
   auto result = curl_due_;
   if (!running_.empty())
-    result = std::min(result, running_.begin()->second->since + limits::push_answer_within);
+    result = std::min(result, running_.begin()->second->since + shared_.how.answer_within);
   if (!waiting_.empty())
     result =
-      std::min(result, addresses_.empty() ? waiting_.front()->since + limits::push_connect_within
+      std::min(result, addresses_.empty() ? waiting_.front()->since + shared_.how.connect_within
                                           : held_until_);
   return result;
 }
 
 void push_channel::start_waiting(clock::time_point now) {
   while (!waiting_.empty()) {
-    auto is_resolving = addresses_.empty() && looks_up_
-                        && now < waiting_.front()->since + limits::push_connect_within;
+    auto is_resolving =
+      addresses_.empty() && looks_up_ && now < waiting_.front()->since + shared_.how.connect_within;
     if (is_resolving || now < held_until_)
       return;
     auto x = std::move(waiting_.front());
@@ -294,7 +294,7 @@ bool push_channel::configure(transfer& x) const {
   set(CURLOPT_OPENSOCKETDATA, &x);
   set(CURLOPT_CLOSESOCKETFUNCTION, &callbacks::close_socket);
   set(CURLOPT_CLOSESOCKETDATA, x.in);
-  set(CURLOPT_CONNECTTIMEOUT_MS, count_of<milliseconds>(limits::push_connect_within));
+  set(CURLOPT_CONNECTTIMEOUT_MS, count_of<milliseconds>(shared_.how.connect_within));
   set(CURLOPT_MAXAGE_CONN, count_of<seconds>(limits::push_lane_idle));
   set(CURLOPT_TCP_KEEPALIVE, 1L);
   set(CURLOPT_PIPEWAIT, may_multiplex() ? 1L : 0L);

@@ -115,6 +115,7 @@ struct loopback {
         end.wait();
       return found;
     };
+    how.connect_within = how.answer_within = 10min; // A slow machine must not fail a request.
     return made ? *made : made.emplace(how, [this] { bell.release(); });
   }
 
