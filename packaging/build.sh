@@ -9,7 +9,8 @@ arch=${PARLEY_ARCH:-$(dpkg --print-architecture)}
 # dpkg-buildpackage writes into its source tree and beside it, so it gets a copy.
 out=$PWD/build-packages
 mkdir -p "$out/source"
-find "$out" "$out/source" -mindepth 1 -maxdepth 1 ! -name source ! -name 'obj-*' -exec rm -r {} +
+find "$out" "$out/source" -mindepth 1 -maxdepth 1 ! -name source ! -name 'obj-*' ! -name .copied \
+  -exec rm -r {} +
 packaging/copy-sources.sh "$out/source"
 mv "$out/source/packaging/debian" "$out/source"
 

@@ -31,7 +31,7 @@ pure() (
   container=$(buildah from --pull-never parley-cross)
   trap 'buildah rm "$container" >/dev/null' EXIT
   mkdir -p "$out/source"
-  find "$out/source" -mindepth 1 -maxdepth 1 ! -name 'obj-*' -exec rm -r {} +
+  find "$out/source" -mindepth 1 -maxdepth 1 ! -name 'obj-*' ! -name .copied -exec rm -r {} +
   packaging/copy-sources.sh "$out/source"
   inside=/parley/build-packages/source
   buildah run --isolation chroot --mount type=cache,target=/ccache --env CCACHE_DIR=/ccache \
