@@ -5,14 +5,17 @@ import { createHash, randomBytes } from "node:crypto";
 import { test } from "node:test";
 
 import { until } from "../../test/wait.js";
+import { Cache } from "../src/device/cache.js";
 import { ConversationList } from "../src/device/conversation_list.js";
 import { Incoming } from "../src/device/incoming.js";
 import { Outgoing } from "../src/device/outgoing.js";
+import type { Receiver } from "../src/device/receiver.js";
 import type { Session } from "../src/device/session.js";
 import { Sha256 } from "../src/files/sha256.js";
 import { fileFrom } from "../src/files/source.js";
 import { upload } from "../src/files/upload.js";
 import { directId, memory, userId, type Entry, type Message } from "../src/index.js";
+import type { FallbackStore } from "../src/store/fallback.js";
 import { MessageCache } from "../src/store/message_cache.js";
 import { Writer } from "../src/store/writer.js";
 import type { ListRow } from "../src/wire/types.js";
@@ -112,6 +115,37 @@ test("the cache drops its oldest messages at 50 MB", async () => {
   await until(async () => (await store.read("messages")).length < 1250);
   const times = (await store.read("messages")).map(x => x.time);
   assert.ok(times.length > 1200 && Math.min(...times) === 1600 - times.length);
+});
+
+test("a page that waits for the store does not undo an edit that arrived after it", async () => {
+  const store = memory();
+  const writer = new Writer(store, assert.fail);
+  const cache = new MessageCache(store, writer, { identity: { word: "", devices: [], counter: 0 }, update() {} });
+  const original = said(1, { text: "old" });
+  cache.add(original);
+  cache.change(original.conversation, () => {});
+  cache.change(original.conversation, records => records.set(1, original));
+  cache.add({ ...said(2, { text: "new" }), type: "revision", change: "edit", target: 1 });
+  await cache.settled;
+  await writer.write();
+  assert.deepEqual((await store.read("messages")).map(x => "text" in x && x.text), ["new"]);
+});
+
+test("a page does not undo an edit that has overtaken it", async () => {
+  const store = memory();
+  const writer = new Writer(store, assert.fail);
+  const session = { identity: { user: "ada" }, update() {} } as unknown as Session;
+  const list = new ConversationList(session, [], () => undefined);
+  const cache = new Cache(session, store as FallbackStore, writer, 0, list, {} as Receiver, assert.fail);
+  const conversation = directId("ada", "bob");
+  const original = said(1, { conversation, text: "old" });
+  cache.add(original);
+  cache.add({ ...said(2, { conversation, text: "new" }), type: "revision", change: "edit", target: 1 });
+  await cache.messages.settled;
+  cache.take("history", { conversation, back: true, folded: true }, { messages: [original], head: 1 }, 1);
+  await cache.messages.settled;
+  await writer.write();
+  assert.deepEqual((await store.read("messages")).map(x => "text" in x && x.text), ["new"]);
 });
 
 /** All ways to merge two sequences, each of which keeps its order. */

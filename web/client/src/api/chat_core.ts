@@ -178,7 +178,7 @@ export class ChatCore extends Emitter<Events> {
       this.emit("removed", conversation);
     });
     tabs.on("revised", id => this.conversation(id).views().forEach(view => view.renew()));
-    tabs.on("skipped", ([id]) => this.conversation(id).views().forEach(view => view.reset()));
+    tabs.on("skipped", ([id]) => this.conversation(id).reset());
     tabs.on("missed", () => {
       void this.loadList();
       this.emit("outdated", false);
@@ -473,8 +473,7 @@ export class ChatCore extends Emitter<Events> {
 
   #onMessage(message: Message, isNews: boolean): void {
     const conversation = this.conversation(message.conversation);
-    message = atTime(message, this.now());
-    message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
+    message = marked(atTime(message, this.now()), conversation.sealed); // The leading tab may be of an earlier release.
     conversation.add(message);
     conversation.prune(targetOf(message), isNews && message.sender === this.user && message as Revision);
     if (isNews && message.type === "message")
@@ -482,9 +481,7 @@ export class ChatCore extends Emitter<Events> {
   }
 
   #onKeys(reopen: boolean): void {
-    for (const conversation of this.#conversations.values())
-      if (reopen && conversation.sealed)
-        conversation.views().forEach(view => view.reset());
+    this.#conversations.forEach(x => reopen && x.sealed && x.reset());
     this.emit("keys", undefined);
   }
 

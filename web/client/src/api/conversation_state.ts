@@ -182,9 +182,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Takes names, receipts and permissions from the cache. Returns the cached records. */
   async loadCache(): Promise<Message[]> {
-    const { store, cacheLoaded } = this.chat;
-    const [cached, [details]] =
-      await Promise.all([store.read("messages", this.id), store.read("details", this.id), cacheLoaded]);
+    const [cached, [details]] = await Promise.all(
+      [this.chat.store.read("messages", this.id), this.chat.store.read("details", this.id), this.chat.cacheLoaded]);
     if (details && !this.can)
       this.threadsApart ||= !!details.threadsApart;
     this.#permissions.assume(details?.can);
@@ -217,12 +216,11 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Erases the messages whose time has come. */
   expire(): void {
-    const { clock } = this.chat;
     this.views().forEach(view => view.expire());
     this.refused.forEach(x => this.prune(x.fields.target));
-    if (expiryOf(this.row?.last) <= clock.now())
+    if (expiryOf(this.row?.last) <= this.chat.clock.now())
       this.update(this.row!);
-    clock.ringAt(expiryOf(this.row?.last));
+    this.chat.clock.ringAt(expiryOf(this.row?.last));
   }
 
   /** @internal One message as it is now. */
@@ -273,6 +271,11 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     this.views().forEach(view => view.forget());
   }
 
+  /** @internal Its views read their windows again. */
+  reset(): void {
+    this.views().forEach(view => view.reset());
+  }
+
   /** @internal */
   reconnected(): void {
     this.views().forEach(view => void view.load());
@@ -287,7 +290,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       this.views().forEach(view => view.add(message));
       this.#data.add(message);
       if (changesPast(message, this.chat.user))
-        this.views().forEach(view => view.reset());
+        this.reset();
       if (hidesMembers(message))
         void this.renewMembers();
       else if (this.views()[0] && changesPermissions(message, this.chat.user))
@@ -364,7 +367,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     if (this.views()[0])
       await this.loadMembers();
     if (wasOut !== !this.can?.[0])
-      this.views().forEach(view => view.reset());
+      this.reset();
   }
 
   get #waiting(): Entry | undefined {
@@ -378,8 +381,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   }
 
   #announce(): void {
-    const self = this as unknown as Self;
-    this.emit("change", self);
-    this.chat.emit("change", self);
+    this.emit("change", this as unknown as Self);
+    this.chat.emit("change", this as unknown as Self);
   }
 }

@@ -168,7 +168,8 @@ export class Cache {
     await this.#writer.write();
     const outdatedIn = async (table: "messages" | "pins") =>
       (await this.#store.read(table, conversation)).filter(x => isAll || seqs.includes(x.seq)) as Said[];
-    const [messages, pins] = [await outdatedIn("messages"), await outdatedIn("pins")];
+    const messages = await outdatedIn("messages");
+    const pins = await outdatedIn("pins");
     const history = (fields: object) =>
       this.#request("history", { conversation, folded: true, with: ["people"], ...fields }) as Promise<HistoryPage>;
     for (let to = 0, more = isAll; more;) {
@@ -207,10 +208,10 @@ export class Cache {
       removeReplaced(all, first, last, pinned ? last : asOf,
         x => pinned || (thread ? x.apart && x.thread === thread : !x.apart));
       for (const x of messages) {
-        const known = before.get(x.seq) as Gone | undefined;
+        const known = before.get(x.seq) as (Gone & Pick<Said, "edited">) | undefined;
         includesUpTo.set(x, asOf);
-        if (known?.why && !known.expired && x.type !== "tombstone") // A recall has overtaken the page.
-          all.set(x.seq, known);
+        if (known && x.type !== "tombstone" && (known.why ? !known.expired : known.edited! > ((x as Said).edited ?? 0)))
+          all.set(x.seq, known); // A recall or an edit has overtaken the page.
         else if (known || (adds && (pinned || !this.#receiver.isComing(x))))
           all.set(x.seq, x);
       }

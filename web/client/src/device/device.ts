@@ -174,18 +174,17 @@ export class Device {
   }
 
   #readChanges(): void {
-    const { session } = this;
-    const { online } = session;
+    const { online } = this.session;
     if (this.#isReadingChanges || !this.#list.doubtful.size)
       return;
     this.#isReadingChanges = true;
-    void readChanges(session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
+    void readChanges(this.session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
       const page = await this.request("conversations",
         { ...fields, limit: maxListPageRows, ...this.#store.keeps("people") && { with: ["people"] } });
-      if (online !== session.online) // Its sealed previews may not have been opened.
+      if (online !== this.session.online) // Its sealed previews may not have been opened.
         throw interrupted();
       return page as ListPage;
-    }).then(first => first && session.options.store?.preload?.(this, first), ({ retryable, code }: ParleyError) =>
+    }).then(first => first && this.session.options.store?.preload?.(this, first), ({ retryable, code }: ParleyError) =>
       retryable && code !== "storage_full" ? this.#list.doubtful.add("") : this.#reloadList())
       .then(() => this.#isReadingChanges = false);
   }

@@ -3,7 +3,7 @@
 // so that a device which starts need not read the whole cache.
 
 import { bytesAfterPruning, maxCachedBytes, maxCachedMessages, recordsPerCompaction } from "../limits.js";
-import { ignore, withKey } from "../util/basics.js";
+import { withKey } from "../util/basics.js";
 import { eraseExpired, fold, type Records } from "../wire/fold.js";
 import { expiryOf, revised, tombstone } from "../wire/messages.js";
 import type { Gone, Happened, Message } from "../wire/types.js";
@@ -38,6 +38,8 @@ export class MessageCache {
   #bytes: number;
   #pruning = false;
   #clearings = 0;
+  /** The keys of records that are newer than the running change. It leaves them alone, to keep the order. */
+  #later = new Set<string>();
 
   constructor(store: Store, writer: Writer, keeper: Keeper, bytes = 0) {
     this.#store = store;
@@ -50,6 +52,8 @@ export class MessageCache {
   add(x: Message): void {
     const isUnpinned = (x as Happened).event_kind === "unpinned";
     const changesText = x.type === "revision" && !x.reaction;
+    this.#later.add(x.conversation + x.seq);
+    this.after(() => this.#later.delete(x.conversation + x.seq), () => this.#sweepFor(x));
     this.#put("messages", x);
     if (isUnpinned || changesText || x.seq % recordsPerCompaction === 0)
       this.change(x.conversation, (_, pins) => isUnpinned ? pins.delete((x as Happened).target!)
@@ -69,19 +73,19 @@ export class MessageCache {
   /** Deletes the messages whose time has come. */
   expire(now: number): void {
     for (const [conversation, time] of Object.entries(this.#keeper.identity.expiring ?? {}))
-      if (time <= now) {
+      if (time <= now)
         this.change(conversation, (...tables) => {
           this.#sweepAt(conversation);
           tables.forEach(all => eraseExpired(all, now));
         });
-        this.change(conversation, ignore); // It finds the times of records that were added during the first read.
-      }
   }
 
   /** Lets `edit` change a conversation's records and pins, after all earlier changes. Then it folds and trims them. */
   change(conversation: string, edit: (records: Records, pins: Records) => void): void {
-    this.#read(conversation, (messages, pins) => {
-      const [records, pinned] = [bySeq(messages), bySeq(pins)];
+    this.#read(conversation, (all, pins) => {
+      const messages = all.filter(x => !this.#later.has(conversation + x.seq));
+      const records = bySeq(messages);
+      const pinned = bySeq(pins);
       edit(records, pinned);
       this.#replace("messages", messages, lastMessages(records, this.#keeper.identity.user!));
       this.#replace("pins", pins, [...pinned.values()].filter(x => x.type !== "tombstone"));
@@ -111,7 +115,8 @@ export class MessageCache {
   }
 
   #replace(table: Table, before: Message[], after: Message[]): void {
-    const [old, kept] = [new Set(before), new Set(after)];
+    const old = new Set(before);
+    const kept = new Set(after);
     before.forEach(x => kept.has(x) || void this.#writer.write([table, x.conversation + x.seq]));
     after.forEach(x => old.has(x) ? this.#sweepFor(x) : this.#put(table, x));
   }
