@@ -71,6 +71,12 @@ held<wire::message> device::message(std::chrono::milliseconds limit) {
   return x;
 }
 
+held<wire::message> device::new_message() {
+  for (;;)
+    if (auto x = message(); received_.emplace(x->conversation, x->seq).second)
+      return x;
+}
+
 void device::ack(conversation_id id, seq_t seq) {
   say(0, wire::ack{{{id, seq}}});
 }

@@ -3,6 +3,7 @@
 #include "tests/support/node_process.hpp"
 #include "tests/support/raw_client.hpp"
 
+#include <set>
 #include <vector>
 
 namespace parley::testing {
@@ -30,6 +31,10 @@ public:
 
   /// Waits for the next message and acknowledges it.
   held<wire::message> message(std::chrono::milliseconds limit = patience);
+
+  /// As above, but drops what it has returned before. A node resends a message whose
+  /// acknowledgement is late, as during an election.
+  held<wire::message> new_message();
 
   /// Says that everything up to `seq` is here.
   void ack(conversation_id id, seq_t seq);
@@ -68,6 +73,7 @@ private:
   user_id user_;
   device_id id_;
   uint64_t counter_ = 0;
+  std::set<std::pair<conversation_id, seq_t>> received_;
 };
 
 /// Returns the node's answer to the hello of `user`. A node that has not joined its cluster yet

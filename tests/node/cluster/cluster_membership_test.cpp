@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(what_a_node_does_not_hold_is_read_and_delivered_there_all_t
         }
   };
   all_write(
-    [&](device& from, device& to) { BOOST_TEST(text_of(*to.message()) == about(from, to)); });
+    [&](device& from, device& to) { BOOST_TEST(text_of(*to.new_message()) == about(from, to)); });
   for (size_t shift = 1; shift <= nodes.size(); ++shift) { // Everybody everywhere.
     for (size_t i = 0; i < people.size(); ++i)
       people[i].reconnect(nodes[(i + shift) % nodes.size() + 1]);
@@ -133,7 +133,7 @@ BOOST_AUTO_TEST_CASE(what_a_node_does_not_hold_is_read_and_delivered_there_all_t
         from.text_stored(away.name(), "while you were away");
     away.reconnect(nodes[(i + 2) % nodes.size() + 1]);
     for (size_t mails = 1; mails < people.size(); ++mails)
-      BOOST_TEST(text_of(*away.message()) == "while you were away");
+      BOOST_TEST(text_of(*away.new_message()) == "while you were away");
   }
 }
 

@@ -96,12 +96,12 @@ BOOST_AUTO_TEST_CASE(users_of_different_nodes_reach_each_other) {
   auto eve = import_person(nodes[3], "eve");
   for (auto to : {&bob, &eve}) {
     auto sent = ada.text_stored(to->name(), "to " + to->name());
-    auto x = to->message();
+    auto x = to->new_message();
     BOOST_TEST(x->seq == sent.seq);
     BOOST_TEST(text_of(*x) == "to " + to->name());
   }
   eve.text_stored("bob", "from eve");
-  BOOST_TEST(text_of(*bob.message()) == "from eve");
+  BOOST_TEST(text_of(*bob.new_message()) == "from eve");
 }
 
 BOOST_AUTO_TEST_CASE(a_room_has_one_order_on_all_nodes) {
@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(a_room_has_one_order_on_all_nodes) {
   for (auto& x : members) { // A device is not told what it said itself.
     seq_t before = 0;
     for (size_t texts = 0; texts < (members.size() - 1) * each;) {
-      auto message = x.message();
+      auto message = x.new_message();
       BOOST_REQUIRE(message->seq > before);
       before = message->seq;
       texts += !text_of(*message).empty();
