@@ -80,7 +80,7 @@ void wait_until_log_is_cut(node_process& node) {
   wait_until("the log is cut", [&node] {
     auto log = node.log();
     auto at = log.find("upto=", log.rfind("event=log-cut"));
-    return at != log.npos && std::atoi(log.c_str() + at + 5) > 100;
+    return at != log.npos && std::stoi(log.substr(at + 5)) > 100;
   });
 }
 
