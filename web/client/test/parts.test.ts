@@ -18,7 +18,7 @@ import { directId, memory, userId, type Entry, type Message } from "../src/index
 import type { FallbackStore } from "../src/store/fallback.js";
 import { MessageCache } from "../src/store/message_cache.js";
 import { Writer } from "../src/store/writer.js";
-import type { ListRow } from "../src/wire/types.js";
+import type { ConversationInfo, ListRow } from "../src/wire/types.js";
 
 const said = (seq: number, more?: object): Message =>
   ({ type: "message", conversation: "c", seq, ordinal: seq, time: seq, sender: "bob", sender_id: "b", ...more });
@@ -131,12 +131,17 @@ test("a page that waits for the store does not undo an edit that arrived after i
   assert.deepEqual((await store.read("messages")).map(x => "text" in x && x.text), ["new"]);
 });
 
-test("a page does not undo an edit that has overtaken it", async () => {
+function newCache() {
   const store = memory();
   const writer = new Writer(store, assert.fail);
   const session = { identity: { user: "ada" }, update() {} } as unknown as Session;
   const list = new ConversationList(session, [], () => undefined);
   const cache = new Cache(session, store as FallbackStore, writer, 0, list, {} as Receiver, assert.fail);
+  return { store, writer, cache };
+}
+
+test("a page does not undo an edit that has overtaken it", async () => {
+  const { store, writer, cache } = newCache();
   const conversation = directId("ada", "bob");
   const original = said(1, { conversation, text: "old" });
   cache.add(original);
@@ -147,6 +152,17 @@ test("a page does not undo an edit that has overtaken it", async () => {
   await writer.write();
   assert.deepEqual((await store.read("messages")).map(x => "text" in x && x.text), ["new"]);
 });
+
+for (const [name, change] of Object.entries({ retention: { kept_from: 2 }, "a removal": { last_seq: 1 } }))
+  test(`the cache drops messages after ${name}, also if the row was stored before a kill`, async () => {
+    const { store, writer, cache } = newCache();
+    const row = { conversation: "c", kind: "room", first_seq: 1, last_seq: 0, ...change } as ConversationInfo;
+    await writer.write(["messages", "c1", said(1)], ["list", "c", row]);
+    cache.setRow("c", row, row);
+    await cache.messages.settled;
+    await writer.write();
+    assert.deepEqual(await store.read("messages"), []);
+  });
 
 /** All ways to merge two sequences, each of which keeps its order. */
 function interleavings<T>(one: T[], other: T[]): T[][] {

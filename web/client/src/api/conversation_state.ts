@@ -203,12 +203,11 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   /** @internal */
   update(info: ConversationInfo): void {
     this.sealed ||= !!info.sealed;
-    const { clock } = this.chat;
-    const last = info.last && marked(atTime(info.last, clock.now()), this.sealed);
+    const last = info.last && marked(atTime(info.last, this.chat.clock.now()), this.sealed);
     if (info.kept_from !== this.row?.kept_from)
       this.changed();
     this.row = last === info.last ? info : { ...info, last };
-    clock.ringAt(expiryOf(last));
+    this.chat.clock.ringAt(expiryOf(last));
     if (info.kind === "direct")
       this.peer = info.title;
     this.#announce();
@@ -234,7 +233,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
    * `elsewhere` is from another device of the user. After a restore another message may have the seq.
    */
   prune(seq?: number, elsewhere?: Revision | false): void {
-    const { clock, outbox } = this.chat;
+    const { outbox } = this.chat;
     const entries = seq && outbox.hasRefused ? this.entries().filter(x => x.fields.target === seq) : [];
     for (const { key, fields, refused } of entries) {
       const replaces = (x: Entry["fields"]) => (x.reaction ?? x.change) === (fields.reaction ?? fields.change);
@@ -243,8 +242,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       if ((elsewhere && replaces(elsewhere)) || entries.some(x => x.key > key && replaces(x.fields)))
         outbox.drop(key);
       else
-        this.load(seq!).catch(rethrowRetryable).then(x => x?.type === "message" && expiryOf(x) > clock.now()
-          ? clock.ringAt(expiryOf(x)) : this.chat.state.name === "online" && outbox.drop(key), ignore);
+        this.load(seq!).catch(rethrowRetryable).then(x => x?.type === "message" && expiryOf(x) > this.chat.clock.now()
+          ? this.chat.clock.ringAt(expiryOf(x)) : this.chat.state.name === "online" && outbox.drop(key), ignore);
     }
   }
 

@@ -28,8 +28,6 @@ type Request = (member: string, fields: Fields) => Promise<unknown>;
 const allMessages = 0;
 const thePins = -1;
 
-const keptFrom = (row: ConversationInfo) => Math.max(row.first_seq, row.kept_from ?? 0);
-
 export class Cache {
   declare readonly messages: MessageCache;
   declare readonly people: PeopleCache;
@@ -41,6 +39,8 @@ export class Cache {
   #request: Request;
   /** The rows of `details` that were read, each in a list that is empty if the store has none. */
   #details = new Map<string, Promise<Details[]>>();
+  /** The seqs before which messages were removed. A stored row cannot tell that, because it is written first. */
+  #keptFrom = new Map<string, number>();
   #refreshing = false;
 
   constructor(session: Session, store: FallbackStore, writer: Writer, bytes: number | undefined,
@@ -122,12 +122,15 @@ export class Cache {
     void this.#writer.write(["list", id, row]);
     if (before?.kind === "direct" && before.title !== row?.title) // The account is gone.
       this.people.doubtful([before.title]).forEach(name => this.people.forget(name));
-    if (!row || (row.last_seq && !before?.last_seq)) {
-      this.messages.removeBefore(id, Infinity);
+    const from = !row || row.last_seq ? Infinity : Math.max(row.first_seq, row.kept_from ?? 0);
+    if (from === Infinity || (before && from > (this.#keptFrom.get(id) ?? 1)))
+      this.messages.removeBefore(id, from);
+    this.#keptFrom.set(id, from);
+    if (from === Infinity) {
       this.#details.set(id, Promise.resolve([]));
       void this.#writer.write(["details", id]);
-    } else if (before && keptFrom(row) > keptFrom(before)) {
-      this.messages.removeBefore(id, keptFrom(row));
+    } else if (before?.last_seq) { // After a block, a direct chat has its earlier messages again.
+      this.#readLater(id, [allMessages]);
     }
   }
 
