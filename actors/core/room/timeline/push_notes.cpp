@@ -1,6 +1,7 @@
 #include "actors/core/room/timeline/push_notes.hpp"
 
 #include "actors/core/room/size_limits.hpp"
+#include "schema/client/content.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"

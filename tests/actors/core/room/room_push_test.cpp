@@ -184,7 +184,7 @@ BOOST_AUTO_TEST_CASE(the_recall_of_a_message_from_before_format_13_reaches_all) 
 }
 
 BOOST_AUTO_TEST_CASE(retention_tells_those_who_have_not_read_the_last_message) {
-  rules.keep = {{.seconds = 48 * 3600}};
+  rules.keep = {{.seconds = uint64_t{48} * 3600}};
   wake();
   turn_on();
   write("ada", "replaced by the next one");
