@@ -151,14 +151,14 @@ export class Conversation {
     this.#astray.add(device);
   }
 
-  /** The node has acknowledged a message. */
-  write(writer: Device, text: string, record: Said | Revision, retired: Device[]): void {
+  /** The node has acknowledged a message, or an edit, which is hidden from those who joined after its `original`. */
+  write(writer: Device, text: string, record: Said | Revision, retired: Device[], original?: Written): void {
     const moment = nextMoment();
     const members = [...this.members];
     this.written.set(record.sealed!.body, {
       text, record, moment, writer, members: new Map(members.map(x => [x, x.recoveryKey])), retired: new Set(retired),
       leftOut: new Set(members.filter(x => writer.program.isReleased && !x.devices[0] && !x.cleared)),
-      recipients: new Set(members.filter(x => x !== this.blocker)),
+      recipients: new Set(members.filter(x => x !== this.blocker && (!original || original.recipients.has(x)))),
       excused: new Map([...this.#astray, ...retired].filter(x => x !== writer).map(x => [x, moment])),
     });
   }

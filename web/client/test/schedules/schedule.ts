@@ -317,7 +317,7 @@ export class Schedule {
       const kind = target ? { type: "revision", change: "edit", target } : { type: "message" };
       const record =
         { conversation: conversation.id, seq: answer.seq, sender: name, sender_id: userId(name), sealed, ...kind };
-      conversation.write(device, text, record as Said, this.#devices.filter(x => x.retired));
+      conversation.write(device, text, record as Said, this.#devices.filter(x => x.retired), target ? own : undefined);
       return this.#setting.count(`${target ? "edits" : "messages"} written in ${device.program.language}`);
     }
   }
