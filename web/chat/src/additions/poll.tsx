@@ -3,6 +3,7 @@
 import { h } from "preact";
 
 import { allowedActions } from "../message/allowed.js";
+import { useResponses } from "../message/changes.js";
 import { useUnexpired } from "../message/expiry.js";
 import type { ActiveProps, MessageProps } from "../message/props.js";
 import { PersonRow } from "../people/avatar.js";
@@ -12,7 +13,6 @@ import { reworded } from "../texts/index.js";
 import { LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
-import { useLoad } from "../ui/hooks.js";
 import { Icon } from "../ui/icon.js";
 import { attempt, openOverlay, toast } from "../ui/overlays.js";
 import { t } from "./texts.js";
@@ -52,7 +52,7 @@ export function Poll(props: ActiveProps) {
 }
 
 function Votes({ conversation, message: { seq, poll } }: MessageProps) {
-  const { value = [], error } = useLoad(() => conversation.votes(seq));
+  const { value = [], error } = useResponses(conversation, seq, () => conversation.votes(seq));
   return (
     <Dialog title={t("votes")}>
       <ErrorLine error={error} />

@@ -5,13 +5,13 @@ import { t } from "../texts/index.js";
 import { Button, LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
-import { useLoad } from "../ui/hooks.js";
 import { attempt, useClose } from "../ui/overlays.js";
+import { useResponses } from "./changes.js";
 import type { MessageProps } from "./props.js";
 import { signOf } from "./reactions.js";
 
 export function Reactors({ conversation, message: { seq } }: MessageProps) {
-  const { value = [], error } = useLoad(() => conversation.reactions(seq));
+  const { value = [], error } = useResponses(conversation, seq, () => conversation.reactions(seq));
   return (
     <Dialog title={t("reactors")}>
       <ErrorLine error={error} />
