@@ -122,7 +122,7 @@ private:
     if (auto found = find_backup(backup); !found.ok())
       return found;
     if (backup)
-      return from_backup(*std::move(backup));
+      return backup->after != 0 ? from_backup(*backup) : from_backup_or_chain(*backup);
     if (line_ == nullptr)
       return no_backup();
     if (auto start = find_start(timelines_, line_->id))
@@ -176,6 +176,38 @@ private:
     out_.backup_after = backup.after;
     out_.manifest = std::move(backup);
     return add_changes(out_.backup_after, {out_.manifest.beat, out_.manifest.time});
+  }
+
+  /// No shipment continues a backup that began before the shipper had found its chain. That chain
+  /// continues an older base, and may have later moments than the backup.
+  status from_backup_or_chain(const backup_manifest& backup) {
+    auto id = backup.incarnation.id;
+    std::vector<shipment_name> all;
+    if (auto listed = shipments::list(in_, id, all); !listed.ok())
+      return listed;
+    if (std::min(end_of(all, 0), second_of(before_ - 1)) <= backup.time)
+      return from_backup(backup);
+    std::optional<backup_manifest> older;
+    auto done = in_.visit_backups(backup_target::current, [&](listed_backup& x) {
+      if (x.state.ok() && x.time() < backup.time && x.manifest.incarnation.id == id
+          && x.manifest.after != 0)
+        older = std::move(x.manifest);
+      return !older;
+    });
+    if (!done.ok())
+      return done;
+    auto start = find_start(timelines_, id);
+    auto chain = shipments::chain_after(older ? older->after : beat_of_restored_state, all);
+    if ((!older && start == nullptr) || end_of(chain, 0) <= backup.time)
+      return from_backup(backup);
+    auto untouched = out_;
+    done = older ? from_backup(*std::move(older)) : from_start(*start);
+    if (done.ok() ? out_.manifest.time > backup.time : done.code != ec::unknown_file)
+      return done;
+    if (!done.ok())
+      skipped_.push_back(done.text);
+    out_ = std::move(untouched);
+    return from_backup(backup);
   }
 
   status from_start(const timeline& x) {

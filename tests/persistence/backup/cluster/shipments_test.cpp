@@ -145,6 +145,20 @@ BOOST_FIXTURE_TEST_CASE(the_way_around_damage_is_the_shipment_before_or_the_next
   BOOST_TEST(count_at(0) == "11");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_backup_that_no_shipment_continues_hides_no_later_change, counting_node) {
+  back_up();
+  ship_at(3);
+  count_to(5);
+  auto end_of_chain = std::exchange(shipped, 0); // A new leader has not found it yet.
+  back_up();
+  shipped = end_of_chain;
+  BOOST_TEST(count_at(0) == "5");
+  ship_at(9);
+  BOOST_TEST(count_at(5) == "5");
+  BOOST_TEST(count_at(7) == "6");
+  BOOST_TEST(count_at(0) == "8");
+}
+
 BOOST_AUTO_TEST_CASE(of_two_shipments_that_continue_the_same_one_the_later_counts) {
   auto chain =
     shipments::chain_after(1, {{0, 1, 0}, {0, 2, 1}, {0, 3, 1}, {0, 4, 3}, {0, 5, 0}, {0, 6, 5}});
