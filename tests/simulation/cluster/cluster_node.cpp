@@ -296,7 +296,7 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
     });
     if (own_rows)
       hand_to_replica(from, std::move(x), [this, as](load& y) { take(y.group, std::move(y), as); });
-    else if (!all_here)
+    else if (x.latest || !all_here)
       hand(from, {'F', 0, 0}, [this, as, x = std::move(x)] {
         core::fetcher_actions out;
         fetches_.emplace(++fetches_made_, as);

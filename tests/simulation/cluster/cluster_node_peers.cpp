@@ -244,8 +244,12 @@ void cluster_node::carry_out(core::controller_actions&& out) {
 void cluster_node::carry_out(core::fetcher_actions&& out) {
   name self{'F', 0, 0};
   for (auto& [of, x] : out.loads)
-    hand(self, {'H', 0, 0},
-         [this, x = std::move(x)]() mutable { read(part_taker_, std::move(x)); });
+    if (x.latest)
+      hand(self, {'L', of.value, 0},
+           [this, of = of, x = std::move(x)]() mutable { take(of, std::move(x), part_taker_); });
+    else
+      hand(self, {'H', 0, 0},
+           [this, x = std::move(x)]() mutable { read(part_taker_, std::move(x)); });
   for (auto& [to, message] : out.messages) {
     ++world_.counts.of["reads elsewhere"];
     hand(self, {'P', to.value, 0},
