@@ -124,8 +124,8 @@ private:
   void choose_backup_of(const cluster_map& map) {
     auto known = map.find(self_.id);
     auto is_awaited = known != nullptr && known->at == self_.at && known->disk == 0;
-    if (auto& moment = options_.objects.founders_moment; is_awaited && moment == 0)
-      moment = map.incarnation.restored_from;
+    if (auto& founders = options_.objects.founders; is_awaited && founders.restored_from == 0)
+      founders = map.incarnation;
   }
 
   // Each returns whether the number is settled.
@@ -185,10 +185,10 @@ status settle_number(const store& disk, node_network& network, const key_list& c
   return read;
 }
 
-time_us ask_running_founders(node_network& network, const key_list& cluster_keys,
-                             node_options options) {
+incarnation ask_running_founders(node_network& network, const key_list& cluster_keys,
+                                 node_options options) {
   enquiry{network, cluster_keys, options}.ask_once();
-  return options.objects.founders_moment;
+  return options.objects.founders;
 }
 
 status recognize_cluster(const store& disk, node_network& network, cluster_secrets& secrets) {

@@ -12,10 +12,10 @@ namespace parley {
 status settle_number(const store& disk, node_network& network, const key_list& cluster_keys,
                      node_options& options);
 
-/// Asks the other nodes once more, for a restored founder that waits. Returns their restore point
-/// if they run and await this node, and 0 otherwise. Ends the process if they refuse its disk.
-time_us ask_running_founders(node_network& network, const key_list& cluster_keys,
-                             node_options options);
+/// Asks the other nodes once more, for a restored founder that waits. Returns their incarnation
+/// if they run and await this node. Ends the process if they refuse its disk.
+incarnation ask_running_founders(node_network& network, const key_list& cluster_keys,
+                                 node_options options);
 
 /// Gives `secrets` the identity of the node's first start, if its keys are of the same cluster: the
 /// node has had one of them, or another node with one of them knows this disk. Writes nothing.

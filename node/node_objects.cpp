@@ -127,9 +127,10 @@ status node::load_backup(const node_options& options) {
       !opened.ok())
     return opened;
   restore_order order{{how.restore_before, how.restore_moment}, how.restore_choice};
-  order.is_late = how.founders_moment != 0;
+  order.is_late = how.founders.restored_from != 0;
+  order.parent = how.founders.parent;
   if (order.is_late && !order.wish.names_time())
-    order.wish.before = how.founders_moment + 1;
+    order.wish.before = how.founders.restored_from + 1;
   auto pause = [](std::chrono::microseconds time) {
     return pause_for(time, {}) && !is_told_to_stop();
   };

@@ -26,8 +26,8 @@ struct object_options {
   time_us restore_moment = 0;
   restore_as restore_choice = restore_as::undecided;
 
-  /// No option sets this: it is the restore point of the founders that already run, or 0.
-  time_us founders_moment = 0;
+  /// No option sets this: it is the incarnation of restored founders that already run.
+  incarnation founders{};
 };
 
 void add_object_options(CLI::App& app, object_options& out);

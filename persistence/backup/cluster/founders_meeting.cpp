@@ -18,13 +18,14 @@ founders_meeting::founders_meeting(object_store& in, founders who, const std::st
   // nop
 }
 
-status founders_meeting::await_majority(time_us& moment, const std::function<status()>& may_wait) {
+status founders_meeting::await_majority(incarnation& running,
+                                        const std::function<status()>& may_wait) {
   status done;
   for (auto has_majority = who_.count == 1; !has_majority && done.ok();) {
     done = look_for_others(has_majority);
     if (!has_majority)
-      moment = who_.ask_peers();
-    if (has_majority || moment != 0) {
+      running = who_.ask_peers();
+    if (has_majority || running.restored_from != 0) {
       done = {};
       break;
     }

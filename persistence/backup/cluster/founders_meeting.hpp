@@ -2,6 +2,7 @@
 
 #include "persistence/objects/object_store.hpp"
 #include "persistence/objects/timekeeper.hpp"
+#include "schema/incarnation.hpp"
 
 #include <functional>
 #include <map>
@@ -21,9 +22,9 @@ struct founders {
   node_id self{};
   size_t count = 1;
 
-  /// Is called while this founder waits. Returns the restore point of the others if they already
-  /// run, and 0 otherwise.
-  std::function<time_us()> ask_peers = [] { return time_us{0}; };
+  /// Is called while this founder waits. Returns the incarnation of the others if they already
+  /// run, and one that was not restored otherwise.
+  std::function<incarnation()> ask_peers = [] { return incarnation{}; };
 };
 
 class founders_meeting {
@@ -32,9 +33,9 @@ public:
   founders_meeting(object_store& in, founders who, const std::string& subject,
                    const timekeeper& clock);
 
-  /// Waits until a majority of the founders is waiting, or has moved on. Sets `moment` if they
+  /// Waits until a majority of the founders is waiting, or has moved on. Sets `running` if they
   /// already run. An error of `may_wait` ends the wait.
-  status await_majority(time_us& moment, const std::function<status()>& may_wait);
+  status await_majority(incarnation& running, const std::function<status()>& may_wait);
 
   status list_votes(std::vector<std::string>& out) const;
 

@@ -17,9 +17,19 @@ restore_job::restore_job(backup_target& from, restore_order order, timekeeper cl
 }
 
 status restore_job::choose(std::vector<std::string>& skipped) {
-  auto done = choose_restore(target_, order_.wish, from_, skipped);
+  auto done = choose_state(order_.wish, from_, skipped);
   note_.last_timeline = from_.last_timeline;
   return done.ok() ? check_restore_choice(from_.manifest.incarnation, order_.choice) : done;
+}
+
+/// After a rival's takeover two timelines may have a state of the same moment.
+status restore_job::choose_state(restore_wish wish, stored_backup& out,
+                                 std::vector<std::string>& skipped) const {
+  auto done = choose_restore(target_, wish, out, skipped);
+  if (!done.ok() || !order_.is_late || out.manifest.incarnation.id == order_.parent)
+    return done;
+  wish.live = order_.parent;
+  return choose_restore(target_, wish, out, skipped);
 }
 
 bool restore_job::must_catch_up() const {
@@ -47,14 +57,15 @@ status restore_job::load(const restore_site& to) {
 status restore_job::fence_and_catch_up(const founders& who) {
   founders_meeting meeting{target_.objects().store(), who,
                            in_hex(from_.live) + in_hex(note_.last_timeline), clock_};
-  time_us running_with = 0;
+  incarnation running;
   auto done = remove_stale_votes(meeting);
   if (done.ok())
-    done = meeting.await_majority(running_with, [&] { return check_rivals(meeting); });
+    done = meeting.await_majority(running, [&] { return check_rivals(meeting); });
   stored_backup final;
-  if (std::vector<std::string> unused; done.ok() && running_with != 0) {
+  if (std::vector<std::string> unused; done.ok() && running.restored_from != 0) {
     order_.is_late = true;
-    done = choose_restore(target_, {.before = running_with + 1}, final, unused);
+    order_.parent = running.parent;
+    done = choose_state({.before = running.restored_from + 1}, final, unused);
   } else if (done.ok()) {
     if (done = fence(meeting); !done.ok() || !must_catch_up())
       return done;

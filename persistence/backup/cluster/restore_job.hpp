@@ -12,6 +12,7 @@ struct restore_order {
 
   /// The other founders already run, and `wish` names their restore point.
   bool is_late = false;
+  uint64_t parent = incarnation::original; ///< Of the founders that already run.
 };
 
 /// Restores a target into a store that no node has started with. A takeover fences last:
@@ -63,6 +64,8 @@ public:
   }
 
 private:
+  status choose_state(restore_wish wish, stored_backup& out,
+                      std::vector<std::string>& skipped) const;
   status remove_stale_votes(const founders_meeting& meeting) const;
   status check_rivals(const founders_meeting& meeting) const;
   status fence(const founders_meeting& meeting);

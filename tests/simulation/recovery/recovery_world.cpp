@@ -26,7 +26,8 @@ struct recovery_world::takeover_attempt {
   size_t loaded = 0;
   size_t finished = 0;
   std::optional<message_list> data{}; ///< That of the first founder that has finished ...
-  time_us moment = 0;                 ///< ... and its restore point.
+  time_us moment = 0;                 ///< ... its restore point ...
+  uint64_t parent = 0;                ///< ... and the incarnation that it has restored.
   std::map<std::pair<uint64_t, uint64_t>, time_us> agreed{};
 };
 
@@ -124,13 +125,15 @@ void recovery_world::take_over(bool has_all_keys, bool is_reliable) {
 
 void recovery_world::found(takeover_attempt& attempt, size_t number, const process_ptr& founder) {
   auto target = bucket.open(founder, attempt.keys);
-  restore_order order{attempt.wish, restore_as::takeover, attempt.moment != 0};
+  restore_order order{attempt.wish, restore_as::takeover, attempt.moment != 0, attempt.parent};
   if (order.is_late && !order.wish.names_time())
     order.wish.before = attempt.moment + 1;
   restore_job job{*target, order, bucket.clock_of(founder)};
   auto rows = std::make_unique<memory_store>();
   restore_site site{shard_set{}.set(), *rows, {}, [](uint64_t) { return status{}; }};
-  auto ask_peers = [&attempt] { return attempt.moment; };
+  auto ask_peers = [&attempt] {
+    return incarnation{.parent = attempt.parent, .restored_from = attempt.moment};
+  };
   auto owed = may_be_live();
   std::vector<std::string> unused;
   auto done = job.choose(unused);
@@ -162,6 +165,7 @@ void recovery_world::found(takeover_attempt& attempt, size_t number, const proce
   expect(attempt.data.value_or(data) == data, "founders have different data");
   attempt.data = data;
   attempt.moment = moment;
+  attempt.parent = job.source().manifest.incarnation.id;
   if (++attempt.finished != attempt.count / 2 + 1)
     return;
   auto& next = add(job.source().standing_of(restore_as::takeover), std::move(rows), attempt.keys);
