@@ -12,6 +12,9 @@ using namespace std::chrono_literals;
 /// Requests that wait in one room, inbox, or shard for a load to finish.
 inline constexpr size_t backlog = 8192;
 
+/// The shortest time between two restarts of a room or inbox that keeps failing, as on a full disk.
+inline constexpr auto restart_backoff = 50ms;
+
 /// Bytes of one append: what a Raft entry and a batch should stay under.
 inline constexpr size_t append_bytes = 128 << 10;
 

@@ -22,7 +22,8 @@ namespace parley {
 ///                         +--failed or crashed--> fencing --fenced--> asleep
 ///
 /// From a failure until the journal has ended that writer (fencing), events
-/// wait here, up to limits::backlog; the next life gets them.
+/// wait here, up to limits::backlog; the next life gets them. If that one fails
+/// too, its successor waits for limits::restart_backoff.
 template <class Id, class Handle, class Event>
 class residents {
 public:
@@ -35,8 +36,10 @@ public:
     writer_id writer;
     uint64_t forwarded = 0;
     time wake_at = never;
+    time restart_not_before{};
     bool failed = false;
     bool fencing = false; ///< It has failed, and is gone.
+    bool fenced = false;  ///< It only waits for `restart_not_before`.
     std::vector<Event> waiting;
   };
 

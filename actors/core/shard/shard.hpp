@@ -265,19 +265,10 @@ public:
   /// The journal has nothing any more from a writer that failed: its next life begins.
   void fenced(writer_id writer) {
     auto same = [writer](const auto& x) { return x.fencing && x.writer == writer; };
-    if (auto id = rooms_.find_if(same)) {
-      auto room = *id;
-      auto waiting = rooms_.remove(room);
-      give(room, tick{}); // It tells what the last one had no time to.
-      for (auto& event : waiting)
-        give(room, std::move(event));
-    } else if (auto user = inboxes_.find_if(same)) {
-      auto inbox = *user;
-      host_.send(relay_, relay_event{outbox_unsure{inbox}});
-      timers_.expect(0, host_.now()); // It has handed over no timer, and may not be woken.
-      for (auto& event : inboxes_.remove(inbox))
-        give(inbox, std::move(event));
-    }
+    if (auto id = rooms_.find_if(same))
+      restart(rooms_, *id);
+    else if (auto user = inboxes_.find_if(same))
+      restart(inboxes_, *user);
   }
 
   // -- time -------------------------------------------------------------------------------
@@ -308,10 +299,8 @@ public:
       timers_.tick(now, out);
       host_.carry(std::move(out));
     }
-    while (auto id = rooms_.take_due(now.steady))
-      give(conversation_id{*id}, tick{});
-    while (auto id = inboxes_.take_due(now.steady))
-      give(user_id{*id}, tick{});
+    fire_timers(rooms_, now.steady);
+    fire_timers(inboxes_, now.steady);
   }
 
   std::chrono::microseconds next_deadline() const {
@@ -567,6 +556,40 @@ private:
     x.failed = x.fencing = true;
     x.who = nullptr;
     host_.fence(x.writer);
+  }
+
+  template <class Residents>
+  void fire_timers(Residents& all, std::chrono::microseconds now) {
+    while (auto due = all.take_due(now))
+      if (auto id = *due; all.find(id)->fenced)
+        restart(all, id);
+      else
+        give(id, tick{});
+  }
+
+  /// Without the backoff, a resident that writes at its start would spin while the disk is full.
+  template <class Residents, class Id>
+  void restart(Residents& all, Id id) {
+    auto now = host_.now().steady;
+    auto& failed = *all.find(id);
+    failed.fenced = true;
+    if (now < failed.restart_not_before)
+      return all.arm(id, failed.restart_not_before);
+    auto waiting = all.remove(id);
+    recover(id);
+    for (auto& event : waiting)
+      give(id, std::move(event));
+    if (auto next = all.find(id))
+      next->restart_not_before = now + limits::restart_backoff;
+  }
+
+  void recover(conversation_id room) {
+    give(room, tick{}); // It tells what the last one had no time to.
+  }
+
+  void recover(user_id inbox) {
+    host_.send(relay_, relay_event{outbox_unsure{inbox}});
+    timers_.expect(0, host_.now()); // It has handed over no timer, and may not be woken.
   }
 
   shard_id id_;

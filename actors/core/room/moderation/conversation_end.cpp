@@ -43,8 +43,6 @@ void conversation_end::resume_deletion() {
     work{.confirms{room_.id, room_.conversation->deletion, as_confirmer(room_.id)},
          .ranges = conversation_deletion::rows_of(room_),
          .by_backend = true});
-  if (room_.rules.writes_fail) // A room whose write is refused wakes again at once.
-    work_->look_at = room_.now.steady + limits::tenant_job_looks_every;
 }
 
 /// The order of a backend's deletion that is over must not keep the outbox from becoming empty.

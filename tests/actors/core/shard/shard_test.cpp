@@ -225,6 +225,36 @@ BOOST_AUTO_TEST_CASE(after_a_crash_the_next_life_waits_until_the_journal_has_let
   BOOST_TEST((second->heard == std::vector<std::string>{"tick", "requests"}));
 }
 
+BOOST_AUTO_TEST_CASE(a_room_that_fails_at_each_start_restarts_once_per_backoff) {
+  shard.follow(here, 3);
+  ask();
+  auto fail = [this] {
+    auto last = host.born.back();
+    shard.arm(room, host.time.steady + 1ms); // Its timer must not shorten the backoff.
+    shard.done(room, last->heard.size(), true);
+    shard.fenced(last->as.writer);
+    return last;
+  };
+  auto pass = [this](std::chrono::microseconds time) {
+    host.time.steady += time;
+    shard.step(tick{});
+  };
+  fail();
+  for (auto round = 0; round < 3; ++round) {
+    auto failed = fail();
+    ask();
+    pass(limits::restart_backoff - 1us);
+    BOOST_TEST(host.born.back() == failed);
+    BOOST_TEST((shard.next_deadline() <= host.time.steady + 1us));
+    pass(1us);
+    BOOST_REQUIRE(host.born.back() != failed);
+    BOOST_TEST((host.born.back()->heard == std::vector<std::string>{"tick", "requests"}));
+  }
+  pass(limits::restart_backoff);
+  auto failed = fail();
+  BOOST_TEST(host.born.back() != failed);
+}
+
 BOOST_AUTO_TEST_CASE(what_is_asked_after_a_failure_waits_for_the_next_life) {
   shard.follow(here, 3);
   ask();
