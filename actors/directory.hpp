@@ -3,6 +3,7 @@
 #include "actors/contracts.hpp"
 #include "actors/core/base/clock_watch.hpp"
 #include "actors/core/cluster/copy_turns.hpp"
+#include "actors/core/cluster/load_source.hpp"
 #include "actors/core/inbox/logins/login_rules.hpp"
 #include "actors/core/inbox/logins/token_keys.hpp"
 #include "actors/core/inbox/people/stranger_rules.hpp"
@@ -295,19 +296,15 @@ struct directory : core::session_commons {
     return history[x.value % history.size()];
   }
 
-  /// Who takes a load on behalf of `x`: in a cluster the replica if it must be
-  /// the leader's, and the fetcher if it is not all here.
+  /// Returns the actor that takes a load on behalf of `x`.
   loading_actor reader_of(const load& what, writer_id x) const {
     if (replicas.empty())
       return history_of(x);
-    auto group = [](const query& y) { return keys::group_of(y.range.from); };
-    if (!what.queries.empty() && group(what.queries.front()) == what.group)
+    auto from =
+      core::source_of(what, [this](group_id y) { return groups[y.value].current.load(); });
+    if (from == core::load_source::replica)
       return replicas[what.group.value];
-    if (what.latest)
-      return fetcher;
-    auto here = std::all_of(what.queries.begin(), what.queries.end(),
-                            [&](auto& y) { return groups[group(y).value].current.load(); });
-    return here ? loading_actor{history_of(x)} : loading_actor{fetcher};
+    return from == core::load_source::store ? loading_actor{history_of(x)} : loading_actor{fetcher};
   }
 
   const shard_actor& shard(shard_id x) const {

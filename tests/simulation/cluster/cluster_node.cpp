@@ -1,6 +1,7 @@
 #include "tests/simulation/cluster/cluster_node.hpp"
 
 #include "actors/core/cluster/admission.hpp"
+#include "actors/core/cluster/load_source.hpp"
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -290,13 +291,10 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
     hand_to_replica(from, std::move(x), [this](append& y) { take(y.group, std::move(y)); });
   }
   for (auto& x : what.loads) {
-    auto own_rows = !x.queries.empty() && keys::group_of(x.queries.front().range.from) == x.group;
-    auto all_here = std::all_of(x.queries.begin(), x.queries.end(), [this](auto& y) {
-      return has_current(keys::group_of(y.range.from));
-    });
-    if (own_rows)
+    auto source = core::source_of(x, [this](group_id y) { return has_current(y); });
+    if (source == core::load_source::replica)
       hand_to_replica(from, std::move(x), [this, as](load& y) { take(y.group, std::move(y), as); });
-    else if (x.latest || !all_here)
+    else if (source == core::load_source::fetcher)
       hand(from, {'F', 0, 0}, [this, as, x = std::move(x)] {
         core::fetcher_actions out;
         fetches_.emplace(++fetches_made_, as);
