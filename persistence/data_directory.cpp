@@ -1,5 +1,6 @@
 #include "persistence/data_directory.hpp"
 
+#include "persistence/mount_check.hpp"
 #include "persistence/open_file.hpp"
 #include "schema/record.hpp"
 
@@ -69,6 +70,8 @@ status prepare_data_directory(const fs::path& dir) {
   std::error_code error;
   if (fs::exists(dir, error) && !fs::is_directory(dir, error))
     return refuse(dir, "is a file");
+  if (auto mounted = check_mounted(dir); !mounted.ok())
+    return mounted;
   if (!fs::exists(rocks, error))
     if (auto name = stranger_in(dir, is_ignorable); !name.empty() && !fs::exists(rocks, error))
       return refuse(dir, "contains unrelated files (" + name + "); give an empty directory");

@@ -2,6 +2,7 @@
 
 #include "persistence/disk_cipher.hpp"
 #include "persistence/files/file_completion.hpp"
+#include "persistence/mount_check.hpp"
 #include "persistence/open_file.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/files.hpp"
@@ -59,6 +60,8 @@ status file_store::open(const fs::path& data_dir, uint64_t reserve,
                         std::shared_ptr<const disk_cipher> cipher,
                         std::unique_ptr<file_store>& out) {
   auto root = data_dir / "files";
+  if (auto mounted = check_mounted(root); !mounted.ok())
+    return mounted;
   std::error_code error;
   for (auto part : {"uploads", "contents", "damaged"})
     if (fs::create_directories(root / part, error); error)

@@ -1,5 +1,6 @@
 #include "persistence/objects/directory_store.hpp"
 
+#include "persistence/mount_check.hpp"
 #include "persistence/open_file.hpp"
 #include "schema/identity.hpp"
 
@@ -35,6 +36,8 @@ status write_synced(const std::filesystem::path& path, std::string_view bytes) {
 } // namespace
 
 status directory_store::make_folders_for(const std::string& name) const {
+  if (auto mounted = check_mounted(root_); !mounted.ok())
+    return mounted;
   auto folder = root_;
   auto made = make_folder(folder);
   for (auto& part : std::filesystem::path{name}.parent_path())

@@ -24,6 +24,10 @@ bool mount_memory(const std::filesystem::path& dir, const std::string& options) 
   return ::mount("parley-test", dir.c_str(), "tmpfs", 0, options.c_str()) == 0;
 }
 
+bool mount_file(const std::filesystem::path& file, const std::filesystem::path& target) {
+  return ::mount(file.c_str(), target.c_str(), nullptr, MS_BIND, nullptr) == 0;
+}
+
 bool make_read_only(const std::filesystem::path& dir) {
   return ::mount(nullptr, dir.c_str(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr) == 0;
 }

@@ -15,6 +15,9 @@ boost::test_tools::assertion_result mounts_allowed(boost::unit_test::test_unit_i
 /// Mounts a file system in memory over `dir`. Options as of mount(8), for example "size=64m".
 bool mount_memory(const std::filesystem::path& dir, const std::string& options);
 
+/// Shows `file` in place of `target`.
+bool mount_file(const std::filesystem::path& file, const std::filesystem::path& target);
+
 /// Makes what is mounted there read-only.
 bool make_read_only(const std::filesystem::path& dir);
 

@@ -6,6 +6,7 @@
 #include "persistence/data_key.hpp"
 #include "persistence/disk_cipher.hpp"
 #include "persistence/disk_space.hpp"
+#include "persistence/mount_check.hpp"
 #include "persistence/open_file.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
@@ -172,6 +173,8 @@ status backup_reader::restore(const fs::path& to, bool as_alone, const bytes_see
   if (auto found = contents_of(to); !found.empty())
     return {ec::forbidden, to.string() + " is not empty (" + found.front().filename().string()
                              + "); give an empty directory"};
+  if (auto mounted = check_mounted(to); !mounted.ok())
+    return mounted;
   auto made = fs::create_directories(to, error);
   if (error)
     return {ec::storage_failed, "cannot make " + to.string() + ": " + error.message()};

@@ -3,6 +3,7 @@
 #include "persistence/data_directory.hpp"
 #include "persistence/disk_cipher.hpp"
 #include "persistence/files/file_store.hpp"
+#include "persistence/mount_check.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/store.hpp"
 #include "schema/identity.hpp"
@@ -254,6 +255,8 @@ status backup_writer::begin() {
 /// Makes it, but not those above it, which may be a disk that is not there; and locks it.
 status backup_writer::open_directory() {
   auto& dir = order_.directory;
+  if (auto mounted = check_mounted(dir); !mounted.ok())
+    return mounted;
   std::error_code error;
   fs::create_directory(dir, error);
   if (error)
