@@ -62,6 +62,7 @@ struct directory : core::session_commons {
   /// record::node_identity, and the id of its incarnation, which may be undrawn or unknown.
   std::atomic<uint64_t> founded_with{0};
   std::atomic<uint64_t> incarnation_id{parley::incarnation::original};
+  std::atomic<uint64_t> parent_incarnation{parley::incarnation::unknown};
 
   /// Makes the node part of an incarnation. Call it once, with an id that is drawn.
   void begin_incarnation(parley::incarnation x) {

@@ -137,6 +137,7 @@ void learn_identity(const cluster_map& map, const cluster_secrets& secrets, dire
   if (dir.founded_with == 0) // It has joined.
     dir.founded_with = static_cast<uint64_t>(own.restored_from);
   dir.incarnation_id = own.id;
+  dir.parent_incarnation = own.parent;
   if (own.id == incarnation::undrawn)
     return;
   if (dir.incarnation.load()) { // A late founder may have begun with a later key than the others.

@@ -126,11 +126,7 @@ status node::load_backup(const node_options& options) {
   if (auto opened = backup_target::open({how.restore, how.s3, backup_key_}, {}, target);
       !opened.ok())
     return opened;
-  restore_order order{{how.restore_before, how.restore_moment}, how.restore_choice};
-  order.is_late = how.founders.restored_from != 0;
-  order.parent = how.founders.parent;
-  if (order.is_late && !order.wish.names_time())
-    order.wish.before = how.founders.restored_from + 1;
+  restore_order order{{how.restore_before, how.restore_moment}, how.restore_choice, how.founders};
   auto pause = [](std::chrono::microseconds time) {
     return pause_for(time, {}) && !is_told_to_stop();
   };

@@ -51,6 +51,8 @@ struct PeerFrame {
   # The last stamp of the receiver, plus the time since it arrived. 0: there is none.
   otherKeys @17 :List(UInt64) $sparse;
   # Like `cluster`, for the sender's other keys while the cluster key changes.
+  parentIncarnation @18 :UInt64 = 2;
+  # The id of the incarnation whose data the sender's was restored from. 2: unknown.
 
   struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.

@@ -109,7 +109,7 @@ void peer_state::flush(bool confirm) {
   flushing_ = false;
   if (auto keys = dir_->link_keys.load())
     link_->show_keys(*keys);
-  link_->belong_to(dir_->founded_with, dir_->incarnation_id);
+  link_->belong_to(dir_->founded_with, dir_->incarnation_id, dir_->parent_incarnation);
   link_->carry_beat(dir_->backlog->beat());
   for (auto& bytes : link_->take(now_of(self).steady, confirm))
     self->send(exchange_, std::string{bytes.bytes()});
@@ -229,7 +229,7 @@ void exchange_state::hand_over(const std::string& bytes) {
 std::optional<peer_refusal> exchange_state::refusal_of_origin(const peer_frame& x) const {
   if (x.version != peer_version)
     return std::nullopt;
-  auto refusal = core::refusal_of_founder(x, dir->founded_with);
+  auto refusal = core::refusal_of_founder(x, dir->founded_with, dir->parent_incarnation);
   return refusal ? refusal : core::refusal_of_incarnation(x, dir->incarnation_id);
 }
 

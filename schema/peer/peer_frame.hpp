@@ -2,6 +2,7 @@
 
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/incarnation.hpp"
 #include "schema/peer/file_report.hpp"
 #include "schema/record.hpp"
 
@@ -67,6 +68,7 @@ struct peer_frame {
   uint32_t stamp = 0; ///< These two measure the round trip.
   uint32_t echo = 0;
   std::vector<uint64_t> other_keys{}; ///< Like `cluster`, for the sender's other keys.
+  uint64_t parent_incarnation = parley::incarnation::unknown;
 };
 
 frame encode(const peer_frame& x);

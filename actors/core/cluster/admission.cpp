@@ -52,8 +52,11 @@ std::optional<peer_refusal> refusal_of(const peer_frame& x, uint64_t cluster, no
   return std::nullopt;
 }
 
-std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own) {
-  if (own == 0 || x.founded_with == 0 || x.founded_with == own)
+std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own,
+                                               uint64_t own_parent) {
+  auto has_other_parent = x.parent_incarnation != own_parent && own_parent != incarnation::unknown
+                          && x.parent_incarnation != incarnation::unknown;
+  if (own == 0 || x.founded_with == 0 || (x.founded_with == own && !has_other_parent))
     return std::nullopt;
   auto in_words = [](uint64_t data) {
     return data == record::node_identity::founded_empty
@@ -62,7 +65,8 @@ std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own
   };
   return peer_refusal{
     "node " + std::to_string(x.from.value) + " began with " + in_words(x.founded_with)
-      + ", and this one with " + in_words(own)
+      + ", and this one with "
+      + (x.founded_with == own ? "another timeline's backup of that time" : in_words(own))
       + ": all founders need the same --restore, and nodes from before the restore must stop",
     false};
 }

@@ -28,8 +28,10 @@ std::optional<peer_refusal> refusal_of(const peer_frame& x, uint64_t cluster, no
                                        uint16_t format, const known_sender& from);
 
 /// Refuses a founder that began with other data than this one: their groups would agree on a log,
-/// over different rows. `own` is as in record::node_identity.
-std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own);
+/// over different rows. `own` is as in record::node_identity. `own_parent` is the incarnation that
+/// was restored: after rival takeovers, two timelines may have a state of the same moment.
+std::optional<peer_refusal> refusal_of_founder(const peer_frame& x, uint64_t own,
+                                               uint64_t own_parent);
 
 /// Returns true unless the two ids are known to be of different incarnations. A founder whose id is
 /// undrawn may be of any restored one: its backup's time tells them apart.

@@ -210,6 +210,7 @@ void link::pack(std::vector<frame>& out, time now) {
     next.beat = beat_;
     next.founded_with = self_.founded_with;
     next.incarnation = self_.incarnation;
+    next.parent_incarnation = self_.parent_incarnation;
     meter_.stamp(next, now);
     size_t bytes = 0;
     while (message != messages_.end() && bytes < limits::peer_frame_bytes) {

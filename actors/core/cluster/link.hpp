@@ -18,6 +18,7 @@ struct node_self {
   uint64_t disk = 0;         ///< As in record::node_identity.
   uint64_t founded_with = 0; ///< Likewise.
   uint64_t incarnation = 0;  ///< Its id.
+  uint64_t parent_incarnation = parley::incarnation::unknown;
 };
 
 /// One node's end of what it exchanges with another: numbers what goes out,
@@ -52,9 +53,10 @@ public:
   link(const node_self& self, node_id other);
 
   /// A node learns these after its start if it joins, or founds a restored cluster.
-  void belong_to(uint64_t founded_with, uint64_t incarnation) noexcept {
+  void belong_to(uint64_t founded_with, uint64_t incarnation, uint64_t parent) noexcept {
     self_.founded_with = founded_with;
     self_.incarnation = incarnation;
+    self_.parent_incarnation = parent;
   }
 
   /// Sets the beat of continuous backup that the next frames carry.

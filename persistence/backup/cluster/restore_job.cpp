@@ -12,23 +12,24 @@
 namespace parley {
 
 restore_job::restore_job(backup_target& from, restore_order order, timekeeper clock)
-    : target_(from), order_(order), clock_(std::move(clock)) {
-  // nop
+    : target_(from), order_(std::move(order)), clock_(std::move(clock)) {
+  if (order_.is_late() && !order_.wish.names_time())
+    order_.wish.before = order_.running.restored_from + 1;
 }
 
 status restore_job::choose(std::vector<std::string>& skipped) {
-  auto done = choose_state(order_.wish, from_, skipped);
+  auto done = choose_like_peers(order_.wish, from_, skipped);
   note_.last_timeline = from_.last_timeline;
   return done.ok() ? check_restore_choice(from_.manifest.incarnation, order_.choice) : done;
 }
 
 /// After a rival's takeover two timelines may have a state of the same moment.
-status restore_job::choose_state(restore_wish wish, stored_backup& out,
-                                 std::vector<std::string>& skipped) const {
+status restore_job::choose_like_peers(restore_wish wish, stored_backup& out,
+                                      std::vector<std::string>& skipped) const {
   auto done = choose_restore(target_, wish, out, skipped);
-  if (!done.ok() || !order_.is_late || out.manifest.incarnation.id == order_.parent)
+  if (!done.ok() || !order_.is_late() || out.manifest.incarnation.id == order_.running.parent)
     return done;
-  wish.live = order_.parent;
+  wish.live = order_.running.parent;
   return choose_restore(target_, wish, out, skipped);
 }
 
@@ -37,7 +38,7 @@ bool restore_job::must_catch_up() const {
 }
 
 std::string restore_job::warning_of_loss() const {
-  if (order_.choice != restore_as::takeover || must_catch_up() || order_.is_late)
+  if (order_.choice != restore_as::takeover || must_catch_up() || order_.is_late())
     return {};
   return "if the original still runs, it accepts writes until this takeover has loaded and fences"
          " it, and all writes after "
@@ -57,15 +58,12 @@ status restore_job::load(const restore_site& to) {
 status restore_job::fence_and_catch_up(const founders& who) {
   founders_meeting meeting{target_.objects().store(), who,
                            in_hex(from_.live) + in_hex(note_.last_timeline), clock_};
-  incarnation running;
   auto done = remove_stale_votes(meeting);
   if (done.ok())
-    done = meeting.await_majority(running, [&] { return check_rivals(meeting); });
+    done = meeting.await_majority(order_.running, [&] { return check_rivals(meeting); });
   stored_backup final;
-  if (std::vector<std::string> unused; done.ok() && running.restored_from != 0) {
-    order_.is_late = true;
-    order_.parent = running.parent;
-    done = choose_state({.before = running.restored_from + 1}, final, unused);
+  if (std::vector<std::string> unused; done.ok() && order_.is_late()) {
+    done = choose_like_peers({.before = order_.running.restored_from + 1}, final, unused);
   } else if (done.ok()) {
     if (done = fence(meeting); !done.ok() || !must_catch_up())
       return done;
@@ -164,7 +162,7 @@ status restore_job::finish() {
     return read;
   auto& made = from_.manifest;
   auto& rollbacks = before.operations.unreviewed;
-  add_rollbacks(from_, order_.wish.names_time(), order_.is_late, rollbacks);
+  add_rollbacks(from_, order_.wish.names_time(), order_.is_late(), rollbacks);
   note_ = {made.time,
            target_.objects().target(),
            note_.last_timeline,

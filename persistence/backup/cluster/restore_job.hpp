@@ -10,9 +10,12 @@ struct restore_order {
   restore_wish wish{};
   restore_as choice = restore_as::undecided;
 
-  /// The other founders already run, and `wish` names their restore point.
-  bool is_late = false;
-  uint64_t parent = incarnation::original; ///< Of the founders that already run.
+  /// Of the other founders, if they already run. Their restore point is then the default wish.
+  incarnation running{};
+
+  bool is_late() const noexcept {
+    return running.restored_from != 0;
+  }
 };
 
 /// Restores a target into a store that no node has started with. A takeover fences last:
@@ -64,8 +67,8 @@ public:
   }
 
 private:
-  status choose_state(restore_wish wish, stored_backup& out,
-                      std::vector<std::string>& skipped) const;
+  status choose_like_peers(restore_wish wish, stored_backup& out,
+                           std::vector<std::string>& skipped) const;
   status remove_stale_votes(const founders_meeting& meeting) const;
   status check_rivals(const founders_meeting& meeting) const;
   status fence(const founders_meeting& meeting);

@@ -125,15 +125,13 @@ void recovery_world::take_over(bool has_all_keys, bool is_reliable) {
 
 void recovery_world::found(takeover_attempt& attempt, size_t number, const process_ptr& founder) {
   auto target = bucket.open(founder, attempt.keys);
-  restore_order order{attempt.wish, restore_as::takeover, attempt.moment != 0, attempt.parent};
-  if (order.is_late && !order.wish.names_time())
-    order.wish.before = attempt.moment + 1;
-  restore_job job{*target, order, bucket.clock_of(founder)};
-  auto rows = std::make_unique<memory_store>();
-  restore_site site{shard_set{}.set(), *rows, {}, [](uint64_t) { return status{}; }};
   auto ask_peers = [&attempt] {
     return incarnation{.parent = attempt.parent, .restored_from = attempt.moment};
   };
+  restore_job job{
+    *target, {attempt.wish, restore_as::takeover, ask_peers()}, bucket.clock_of(founder)};
+  auto rows = std::make_unique<memory_store>();
+  restore_site site{shard_set{}.set(), *rows, {}, [](uint64_t) { return status{}; }};
   auto owed = may_be_live();
   std::vector<std::string> unused;
   auto done = job.choose(unused);
@@ -152,20 +150,21 @@ void recovery_world::found(takeover_attempt& attempt, size_t number, const proce
     return;
   auto data = messages_in(*rows);
   auto moment = job.source().manifest.time;
-  if (!order.wish.names_time() && attempt.moment == 0)
+  if (!attempt.wish.names_time() && attempt.moment == 0)
     expect_live_state(data, owed, "a takeover");
   // Founders that have found different timelines, or no shipping, do not vote with each other. If
-  // their moments differ, they refuse each other.
+  // their moments or their parents differ, they refuse each other.
   auto meeting = std::pair{job.source().live, job.note().last_timeline};
   if (job.has_fenced())
     expect(attempt.agreed.try_emplace(meeting, moment).first->second == moment,
            "founders disagree on their restore point");
-  if (attempt.data && moment != attempt.moment)
+  auto parent = job.source().manifest.incarnation.id;
+  if (attempt.data && (moment != attempt.moment || parent != attempt.parent))
     return;
   expect(attempt.data.value_or(data) == data, "founders have different data");
   attempt.data = data;
   attempt.moment = moment;
-  attempt.parent = job.source().manifest.incarnation.id;
+  attempt.parent = parent;
   if (++attempt.finished != attempt.count / 2 + 1)
     return;
   auto& next = add(job.source().standing_of(restore_as::takeover), std::move(rows), attempt.keys);

@@ -44,12 +44,26 @@ BOOST_AUTO_TEST_CASE(a_member_with_the_disk_that_is_known_or_none_yet_is_heard) 
 }
 
 BOOST_AUTO_TEST_CASE(only_a_founder_that_began_with_other_data_is_refused) {
-  BOOST_TEST(!refusal_of_founder(x, 5'000'000).has_value()); // It has joined, or is older.
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000, incarnation::original)
+                .has_value()); // It has joined, or is older.
   x.founded_with = 5'000'000;
-  BOOST_TEST(!refusal_of_founder(x, 0).has_value());
-  BOOST_TEST(!refusal_of_founder(x, 5'000'000).has_value());
-  BOOST_TEST(refusal_of_founder(x, 6'000'000).has_value());
-  BOOST_TEST(refusal_of_founder(x, record::node_identity::founded_empty).has_value());
+  BOOST_TEST(!refusal_of_founder(x, 0, incarnation::original).has_value());
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000, incarnation::original).has_value());
+  BOOST_TEST(refusal_of_founder(x, 6'000'000, incarnation::original).has_value());
+  BOOST_TEST(
+    refusal_of_founder(x, record::node_identity::founded_empty, incarnation::original).has_value());
+}
+
+BOOST_AUTO_TEST_CASE(a_founder_that_restored_the_same_moment_of_another_timeline_is_refused) {
+  constexpr auto rival = incarnation::drawn_bit + 1;
+  x.founded_with = 5'000'000;
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000, rival).has_value()); // Its build sends no parent.
+  x.parent_incarnation = incarnation::original;
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000, incarnation::original).has_value());
+  BOOST_TEST(!refusal_of_founder(x, 5'000'000, incarnation::unknown).has_value());
+  auto refusal = refusal_of_founder(x, 5'000'000, rival);
+  BOOST_REQUIRE(refusal.has_value());
+  BOOST_TEST(refusal->text.find("another timeline") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(only_a_node_that_is_known_to_be_of_another_incarnation_is_refused) {
