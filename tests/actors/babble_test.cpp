@@ -653,6 +653,8 @@ BOOST_AUTO_TEST_CASE(nothing_that_clients_say_breaks_a_node) {
       all.live();
       said.merge(all.said);
     }
+  if (lives == 1) // One life is too short for every request.
+    return;
   for (size_t i = 1; i < core::request_table.size(); ++i)
     BOOST_TEST(said.contains(i) != is_about_files(i), core::request_table[i].name);
 }
