@@ -21,6 +21,7 @@ from programs import built
 
 packages.install(["python3-websockets"])
 
+from app_cores import empty_on_96_cores, json_on_16_cores  # noqa: E402
 from app_heap import heap, heap_with_chats  # noqa: E402
 from app_lists import long_list  # noqa: E402
 from app_loads import Figures, Size, backend_sends, of_swarm, starts, with_everything  # noqa: E402
@@ -46,6 +47,8 @@ WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
     "lone-all": lambda side, x: with_everything(side, 2 * x.members, 3, 800 * x.seconds),
     "heap": heap,
     "heap-chats": heap_with_chats,
+    "16-cores": json_on_16_cores,
+    "96-cores": empty_on_96_cores,
 }
 
 

@@ -31,11 +31,13 @@ class Side:
         self.build, self.core, self.directory = build, core, directory
         self.wait_for_others = barrier.wait
         self.monitoring: dict[Node, str] = {}
+        self.environment: dict[str, str] = {}  # Of the nodes that are added.
 
     def add_node(self) -> Node:
         node = Node(self.directory, len(self.monitoring) + 1, self.build.programs, self.core)
         self.monitoring[node] = f"127.0.0.1:{free_port()}"
         node.fixed_options = ["--http-listen", self.monitoring[node], *self.build.options]
+        node.environment = dict(self.environment)
         return node
 
     def cpu_microseconds(self) -> float:
