@@ -1159,6 +1159,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
 
   struct DeleteConversation {
     conversation @0 :Id;
+    counter @1 :UInt64 $form("own_counter");
+    # An idempotency key, on a request-only connection. For at least a day, a repeat does not delete
+    # the later messages of a direct chat.
   }
 
   struct ExportUser {

@@ -1538,6 +1538,7 @@ struct ask_delivery {
 
 struct delete_conversation {
   conversation_id conversation;
+  uint64_t counter = 0;
 };
 
 struct export_user {

@@ -43,7 +43,7 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
 }
 
 room::rare_parts::rare_parts(room& owner)
-    : end(owner.state_, owner.log_, owner.reads_, cases, owner.kept_),
+    : end(owner.state_, owner.log_, owner.reads_, cases, owner.kept_, owner.results_),
       trail(owner.state_, owner.log_, owner.reads_, owner.online_),
       cases(owner.state_, owner.log_, owner.reads_),
       chores(owner.state_, owner.log_, owner.reads_, cases),

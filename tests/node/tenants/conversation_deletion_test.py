@@ -76,6 +76,21 @@ class ConversationDeletion(OwnNode):
             self.assertEqual(self.texts(user.token, chat), ["again"])
         self.assertEqual(self.listed(self.customer.token)[chat]["unread"], 1)
 
+    def test_a_repeat_with_the_same_key_keeps_the_later_messages_of_a_direct_chat(self):
+        def delete(key):
+            route = f"DELETE conversations/{chat}"
+            wait_for(lambda: self.ask(self.desk, route, Idempotency_Key=key).status == 204)
+        chat, _ = self.fill(f"@{self.agent.name}")
+        for key in "first", "second":
+            delete(key)
+            self.assertEqual(self.texts(self.agent.token, chat), [])
+            self.send(self.agent.token, chat, f"after the {key}")
+        for _ in range(2):
+            for key in "first", "second":
+                delete(key)
+            self.assertEqual(self.texts(self.agent.token, chat), ["after the second"])
+            self.restart()
+
     def test_a_connected_device_gets_no_error_and_keeps_the_name_of_its_partner(self):
         phone = self.stream(self.customer.token)
         chat, last = self.fill(f"@{self.agent.name}")
@@ -132,6 +147,18 @@ class ConversationDeletion(OwnNode):
         wait_for(lambda: not self.listed(self.agent.token))
         self.delete(room)
         self.assert_word_leaves_the_disk()
+
+    def test_a_deletion_that_waits_for_space_names_the_full_disk(self):
+        chat, _ = self.fill(f"@{self.agent.name}")
+        usual = self.node.options
+        self.node.options += ("--disk-reserve", "1000000000")
+        self.restart()
+        self.assertEqual(self.ask(self.desk, f"DELETE conversations/{chat}").status, 202)
+        wait_for(lambda: b"storage_full" in self.node.ask(
+            "GET", f"/v1/conversations/{chat}/messages", None, self.agent.token).bytes)
+        self.node.options = usual
+        self.restart()
+        self.delete(chat)
 
     def test_only_a_backend_of_its_tenant_deletes(self):
         room = self.room_in(self.desk, self.agent, self.customer)

@@ -42,9 +42,7 @@ record::member waiting_member(const room_state& room, const record::member& befo
 
 } // namespace
 
-/// The last record must be alone in its row, because that row stays.
 void begin(room_state& room, room_log& log, const waiting_request& x) {
-  log.flush();
   auto& last = log.store(on_behalf_of(service_name), 0,
                          wire::event{wire::event_kind::data_changed, {}}, 0, shown_in::nowhere);
   log.note_size(last.seq, last.bytes.size_bytes(), 0); // The tenant's usage leaves it out.

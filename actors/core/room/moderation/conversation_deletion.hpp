@@ -12,7 +12,7 @@
 namespace parley::core::conversation_deletion {
 
 /// Takes all messages out of view, and puts the order that wakes the room until it is deleted. The
-/// request is answered when that is confirmed.
+/// request is answered when that is confirmed. The open append must have no other record.
 void begin(room_state& room, room_log& log, const waiting_request& x);
 
 /// Ends memberships and invitations in the lists of users, and erases copies of the title.

@@ -20,13 +20,31 @@ constexpr size_t outbox_result = 0;
 constexpr size_t messages_result = 1;
 constexpr size_t other_results = 2;
 
+/// Returns the name of the deletion's result, or 0. It differs from that of a send with the same
+/// key.
+uint64_t result_name(const waiting_request& x, const wire::delete_conversation& body) {
+  constexpr uint64_t of_deletions = 0x9e37'79b9'7f4a'7c15; // DO NOT CHANGE: names are stored.
+  return x.from->quiet && body.counter != 0 ? body.counter ^ of_deletions : 0;
+}
+
 } // namespace
 
-void conversation_end::decide(const waiting_request& x, const wire::delete_conversation&) {
+bool conversation_end::ready(const waiting_request& x, const wire::delete_conversation& body) {
+  auto name = result_name(x, body);
+  return name == 0 || results_.know(*x.from, name);
+}
+
+void conversation_end::decide(const waiting_request& x, const wire::delete_conversation& body) {
   if (room_.is_vacant())
     return room_.conversation && room_.conversation->dissolved
              ? log_.answer(x, wire::change{room_.id})
              : log_.refuse(x, ec::unknown_conversation);
+  auto name = room_.is_direct() ? result_name(x, body) : 0;
+  if (name != 0 && results_.has_digest(x.from->user, name, 0))
+    return log_.answer(x, wire::change{room_.id});
+  log_.flush(); // The deletion's record must be alone in its row, because that row stays.
+  if (name != 0)
+    results_.remember_done(*x.from, name);
   conversation_deletion::begin(room_, log_, x);
   resume_deletion();
 }

@@ -3,6 +3,7 @@
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/moderation/case_book.hpp"
 #include "actors/core/room/room_state.hpp"
+#include "actors/core/room/timeline/exactly_once.hpp"
 #include "actors/core/room/timeline/retention_line.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
@@ -25,11 +26,12 @@ namespace parley::core {
 class conversation_end {
 public:
   conversation_end(room_state& room, room_log& log, lookups& reads, case_book& cases,
-                   retention_line& kept)
-      : room_(room), log_(log), reads_(reads), cases_(cases), kept_(kept) {
+                   retention_line& kept, exactly_once& results)
+      : room_(room), log_(log), reads_(reads), cases_(cases), kept_(kept), results_(results) {
     // nop
   }
 
+  bool ready(const waiting_request& x, const wire::delete_conversation& body);
   void decide(const waiting_request& x, const wire::delete_conversation& body);
 
   /// Begins the deletion that the conversation's row names.
@@ -40,7 +42,9 @@ public:
 
   /// Returns the refusal of requests that come meanwhile. A direct chat will take them again.
   ec refusal() const noexcept {
-    return work_->by_backend && room_.is_direct() ? ec::retry : ec::unknown_conversation;
+    if (!work_->by_backend || !room_.is_direct())
+      return ec::unknown_conversation;
+    return room_.rules.writes_fail ? ec::storage_full : ec::retry;
   }
 
   /// Returns that refusal, or for a repeat of the deletion that it is pending.
@@ -86,6 +90,7 @@ private:
   lookups& reads_;
   case_book& cases_;
   retention_line& kept_;
+  exactly_once& results_;
   std::unique_ptr<work> work_;
 };
 

@@ -48,6 +48,11 @@ public:
   /// Refuses it for good, also each copy of it that comes late, over a connection that broke.
   void refuse(const waiting_request& x, uint64_t counter, uint64_t digest, const complaint& why);
 
+  /// Stores that the request with this name is done. Its result has neither a seq nor a digest.
+  void remember_done(const origin& from, uint64_t name) {
+    named_.add(from, {0, name, 0, 0, room_.now.wall});
+  }
+
   /// What a live room was sent: known as long as the room is awake.
   void remember_live(const origin& from, uint64_t counter, uint64_t digest);
 

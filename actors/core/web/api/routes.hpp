@@ -54,7 +54,8 @@ struct route {
   /// Returns whether a repeat of the request gets the first answer.
   bool takes_idempotency_key() const noexcept {
     return member == "send" || member == "revise" || (member == "create_room" && !may_exist)
-           || member == "broadcast" || member == "grow" || member == "schedule";
+           || member == "broadcast" || member == "grow" || member == "schedule"
+           || member == "delete_conversation";
   }
 };
 

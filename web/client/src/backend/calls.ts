@@ -449,10 +449,10 @@ export class Backend extends Transport {
 
   /** Deletes a room or a direct chat permanently, and answers 202 if that takes longer. */
   async deleteConversation(
-    conversation: string, options?: CallOptions,
+    conversation: string, options?: KeyedOptions,
   ): Promise<api.Change | undefined> {
     return this.call({
-      method: "DELETE", path: path`/v1/conversations/${conversation}`, options,
+      method: "DELETE", path: path`/v1/conversations/${conversation}`, options, keyed: true,
     });
   }
 

@@ -415,12 +415,14 @@ export const ClientFrame_DecideCase: Struct<ClientFrame_DecideCase> =
   });
 
 export interface ClientFrame_DeleteConversation {
-  conversation: Id;
+  conversation: Id; counter: bigint;
 }
 export const ClientFrame_DeleteConversation: Struct<ClientFrame_DeleteConversation> =
-  struct(0, 1, 0, () => [
-    ["conversation", Id, 0],
-  ]);
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0], ["counter", "BigUint64", 0],
+  ], {
+    counter: { form: "own_counter" },
+  });
 
 export interface ClientFrame_DeliveryRequest {
   conversation: Id; seq: bigint; name: string;

@@ -1337,6 +1337,11 @@ export type DecideCaseRequest = {
 /** Deletes a room or a direct chat permanently. This and the next five need the feature `lifecycle`. */
 export type DeleteConversationRequest = {
   conversation: ConversationInput;
+  /**
+   * An idempotency key, on a request-only connection. For at least a day, a repeat does not delete the later messages
+   * of a direct chat.
+   */
+  counter?: CounterInput;
 };
 
 /** Deletes a profile of rights. Users who still have it have no rights. */

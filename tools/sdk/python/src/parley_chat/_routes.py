@@ -1449,16 +1449,23 @@ class Routes(Transport):
     def delete_conversation(
         self,
         conversation: str,
+        *,
+        idempotency_key: str | None = None,
     ) -> models.Change | None:
         """Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = self._call(Call(
             "DELETE", "/v1/conversations/{conversation}",
             path={
                 "conversation": conversation,
+            },
+            header={
+                "Idempotency-Key": idempotency_key,
             },
         ))
         answer: models.Change | None = parse(models.Change | None, raw)
@@ -5190,16 +5197,23 @@ class AsyncRoutes(AsyncTransport):
     async def delete_conversation(
         self,
         conversation: str,
+        *,
+        idempotency_key: str | None = None,
     ) -> models.Change | None:
         """Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
 
         :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
         keys may also write key:KEY or id:ID.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/conversations/{conversation}",
             path={
                 "conversation": conversation,
+            },
+            header={
+                "Idempotency-Key": idempotency_key,
             },
         ))
         answer: models.Change | None = parse(models.Change | None, raw)

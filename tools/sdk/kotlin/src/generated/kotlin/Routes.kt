@@ -1207,20 +1207,26 @@ abstract class Routes internal constructor(
      * Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
      * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
      * write key:KEY or id:ID.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
      */
     @JvmSynthetic
     suspend fun deleteConversation(
         conversation: String,
+        idempotencyKey: String? = null,
     ): Change? = http.call(
         "DELETE",
         "/v1/conversations/{conversation}",
         path = mapOf("conversation" to conversation),
+        header = mapOf("Idempotency-Key" to idempotencyKey),
     ).takeIf { it.isNotEmpty() }?.let { parse(Change.serializer(), it) }
 
     /** Deletes a room or a direct chat permanently, and answers 202 if that takes longer. */
+    @JvmOverloads
     fun deleteConversationAsync(
         conversation: String,
-    ): CompletableFuture<Change?> = eagerly { deleteConversation(conversation) }
+        idempotencyKey: String? = null,
+    ): CompletableFuture<Change?> = eagerly { deleteConversation(conversation, idempotencyKey) }
 
     /**
      * Makes new messages disappear after a time; in a direct chat, only your own.
