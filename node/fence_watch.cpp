@@ -6,6 +6,7 @@
 #include "persistence/objects/pause.hpp"
 #include "schema/limits/backups.hpp"
 
+#include <fstream>
 #include <utility>
 
 namespace parley {
@@ -26,7 +27,11 @@ fence_watch::fence_watch(backup_context context, directory_ptr dir)
 }
 
 void fence_watch::wait_for_first_look() {
-  looked_.get_future().wait_for(limits::first_fence_look_within);
+  auto looked = looked_.get_future();
+  if (std::error_code error;
+      std::filesystem::exists(fence_marker_in(context_.local.data_dir), error))
+    looked.wait();
+  looked.wait_for(limits::first_fence_look_within);
 }
 
 void fence_watch::watch(const std::stop_token& stop) {
@@ -42,6 +47,8 @@ void fence_watch::watch(const std::stop_token& stop) {
     auto settings = dir_->settings.get();
     auto has_news = std::exchange(version, version_of(settings)) != version;
     auto leads = dir_->is_leader_of({0});
+    if (self && is_first)
+      recheck_old_fence(*self);
     if (auto is_elected = !std::exchange(led, leads) && leads;
         self && (clock::now() >= look_at || has_news || is_elected)) {
       look(*self);
@@ -68,19 +75,45 @@ watched_targets fence_watch::targets_of(const standing& self) {
   return {open, scheduled_target(dir_->operations()), context_.note_of(self)};
 }
 
+void fence_watch::end_if_fenced(const status& x, const standing& self) {
+  parley::end_if_fenced(x, context_.local.data_dir, targets_of(self).checked_by(self));
+}
+
+/// A node that has seen its fence goes on only if it can see that the fence is gone.
+void fence_watch::recheck_old_fence(const standing& self) {
+  auto marker = fence_marker_in(context_.local.data_dir);
+  std::error_code error;
+  if (!std::filesystem::exists(marker, error))
+    return;
+  std::string name;
+  std::getline(std::ifstream{marker}, name);
+  std::shared_ptr<backup_target> target;
+  auto gone = name.empty() ? status{} : targets_of(self).open(name, target);
+  if (target)
+    gone = confirm_unfenced(*target, self);
+  if (gone.ok() && context_.bucket)
+    gone = context_.bucket->check_fence(self);
+  if (!gone.ok() && gone.code != ec::revoked)
+    gone = {ec::revoked, "this node was fenced, and cannot check whether the takeover was undone: "
+                           + gone.text + "; if it was, delete " + marker.string()};
+  if (!gone.ok())
+    end_process("event=fenced text={}", gone.text);
+  std::filesystem::remove(marker, error);
+}
+
 /// A store that does not answer changes nothing: its jobs report that.
 void fence_watch::look(const standing& self) {
   auto leads = dir_->is_leader_of({0}) && dir_->settings_known().ok();
   auto held = check_.look(targets_of(self), self, leads);
-  end_if_fenced(held);
+  end_if_fenced(held, self);
   has_checked_undo_ = leads && held.ok() && (has_checked_undo_ || review_undo(self).ok());
   if (!context_.bucket)
     return;
   if (!dir_->settings_known().ok()) // OWNER has a time from them.
-    return end_if_fenced(context_.bucket->check_fence(self));
+    return end_if_fenced(context_.bucket->check_fence(self), self);
   auto unused = bucket_rights::guest;
   auto admitted = context_.bucket->owner().admit(self, unused);
-  end_if_fenced(admitted);
+  end_if_fenced(admitted, self);
   if (!admitted.ok() && admitted.code != ec::conflict)
     return;
   auto trouble = admitted.ok() ? "" : admitted.text + "; this node takes no uploads";
@@ -94,7 +127,7 @@ void fence_watch::take_over(const standing& self, const std::stop_token& stop) {
     return; // The node is still starting.
   auto waits = false;
   auto done = fence_others(self, waits);
-  end_if_fenced(done);
+  end_if_fenced(done, self);
   if (done.ok() && dir_->operations().takeover.needs_review)
     waits = !review_takeover(self).ok();
   if (waits || stop.stop_requested())

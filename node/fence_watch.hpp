@@ -22,15 +22,18 @@ namespace parley {
 /// - It lets clients in once a takeover has ended or failed.
 class fence_watch {
 public:
-  /// `context` needs no more than the bucket and the options for targets. A stop of the node must
-  /// end their requests.
+  /// `context` needs only the data directory, the bucket and the options for targets. A stop of the
+  /// node must end their requests.
   fence_watch(backup_context context, directory_ptr dir);
 
-  /// Waits for the first look, for limits::first_fence_look_within at most.
+  /// Waits for the first look, for limits::first_fence_look_within at most unless the node has
+  /// been fenced before.
   void wait_for_first_look();
 
 private:
   void watch(const std::stop_token& stop);
+  void end_if_fenced(const status& x, const standing& self);
+  void recheck_old_fence(const standing& self);
   void look(const standing& self);
   void take_over(const standing& self, const std::stop_token& stop);
   status fence_others(const standing& self, bool& waits);

@@ -236,7 +236,9 @@ void node::release_clients_in_time() {
 
 /// It lacks the store and the files.
 backup_context node::backup_context_for(const node_options& options) const {
-  return {{}, {}, bucket_, options.objects.s3, backup_key_, restore_note_, epoch_ == 1};
+  backup_source local;
+  local.data_dir = options.data_dir;
+  return {local, {}, bucket_, options.objects.s3, backup_key_, restore_note_, epoch_ == 1};
 }
 
 } // namespace parley

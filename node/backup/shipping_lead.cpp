@@ -146,7 +146,7 @@ status shipping_lead::upload(shipment& out) {
 
 /// The nodes must know the first shipment of a chain before a backup is asked for.
 void shipping_lead::report(const status& done) {
-  end_if_fenced(done);
+  end_if_fenced(done, context_.local.data_dir, target_);
   if (done.code == ec::stopping)
     return;
   if (!done.ok() && !is_failing_)

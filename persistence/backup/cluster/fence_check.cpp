@@ -7,13 +7,22 @@
 
 namespace parley {
 
+status confirm_unfenced(backup_target& in, const standing& self) {
+  std::vector<std::string> backups;
+  auto done = check_fence(in.objects(), self);
+  if (done.ok())
+    done = in.objects().store().list(std::string{backup_target::current}, backups);
+  if (done.ok() && backups.empty())
+    return {ec::unknown_file, in.objects().target() + " has no backup"};
+  return done;
+}
+
 fence_check::fence_check(timekeeper clock) : clock_(std::move(clock)) {
   // nop
 }
 
 status fence_check::look(const watched_targets& where, const standing& self, bool leads) const {
-  auto watches_source = where.scheduled.empty() && where.note != nullptr && !self.self.copy;
-  auto& name = watches_source ? where.note->target : where.scheduled;
+  auto& name = where.checked_by(self);
   std::shared_ptr<backup_target> target;
   if (auto opened = name.empty() ? status{} : where.open(name, target); !target)
     return opened;

@@ -13,7 +13,15 @@ struct watched_targets {
 
   std::string scheduled{};            ///< Empty: there is no schedule, not even a paused one.
   const restore_note* note = nullptr; ///< Null unless this node was restored from a target.
+
+  /// Returns the schedule's target, or without one the target of the restore. It may be empty.
+  const std::string& checked_by(const standing& self) const {
+    return scheduled.empty() && note != nullptr && !self.self.copy ? note->target : scheduled;
+  }
 };
+
+/// Like check_fence(), but fails also if `in` has no backup, as when its disk is not mounted.
+status confirm_unfenced(backup_target& in, const standing& self);
 
 /// Decides where one node checks for its fence, and where its takeover records a timeline. It has
 /// no thread and no clock of its own.
@@ -21,8 +29,8 @@ class fence_check {
 public:
   explicit fence_check(timekeeper clock);
 
-  /// Checks the schedule's target, or without one the target of the restore. The leader of shard 0
-  /// also keeps the timeline the newest. Returns `revoked` if the node must end.
+  /// Checks for the fence. The leader of shard 0 also keeps the timeline the newest. Returns
+  /// `revoked` if the node must end.
   status look(const watched_targets& where, const standing& self, bool leads) const;
 
   /// Records the timeline of a takeover in both targets. Returns `revoked` if it has lost, and

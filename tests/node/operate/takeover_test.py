@@ -132,6 +132,19 @@ class Timelines(Case):
 
 
 class Fences(Case):
+    def test_a_fenced_node_does_not_start_while_its_target_is_missing(self) -> None:
+        as_cluster = ("--node", "1", "--nodes", f"1=127.0.0.1:{free_port()}",
+                      "--cluster-key", key_file(self.place))
+        for options in (), as_cluster:
+            original = self.begin(self.node(*options))
+            successor = self.node(*self.restore_as("takeover"))
+            wait_for(lambda x=original: x.process.poll() == 1)
+            successor.kill()
+            shutil.rmtree(self.target)
+            self.assertIn("cannot check whether the takeover was undone",
+                          start_again(original).stderr)
+            self.assertFalse(os.path.exists(self.target))
+
     def founder(self, number: int, nodes: str, key: str) -> Node:
         return self.node("--node", str(number), "--nodes", nodes, "--cluster-key", key,
                          *self.restore_as("takeover"))
