@@ -69,8 +69,10 @@ status directory_store::get(const std::string& name, std::string& out) {
   open_file file{path, O_RDONLY};
   if (file)
     return file.read(0, file.size(), out);
-  return errno == ENOENT ? status{ec::unknown_file, path.string() + " is missing"}
-                         : file.failure("open");
+  if (errno != ENOENT)
+    return file.failure("open");
+  auto mounted = check_mounted(root_);
+  return mounted.ok() ? status{ec::unknown_file, path.string() + " is missing"} : mounted;
 }
 
 status directory_store::list(const std::string& prefix, std::vector<std::string>& out) {
@@ -85,7 +87,7 @@ status directory_store::list(const std::string& prefix, std::vector<std::string>
   std::ranges::sort(out);
   if (error && error != std::errc::no_such_file_or_directory)
     return cannot("read", root_ / folder, error);
-  return {};
+  return out.empty() ? check_mounted(root_) : status{};
 }
 
 status directory_store::remove(const std::string& name) {

@@ -1,5 +1,6 @@
 #include "persistence/backup/node/backup_record.hpp"
 
+#include "persistence/mount_check.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
 
@@ -110,6 +111,8 @@ std::optional<backup_record> parse_backup_record(std::string_view text) {
 
 status list_backups(const fs::path& dir, std::vector<known_backup>& out) {
   out.clear();
+  if (auto mounted = check_mounted(dir); !mounted.ok())
+    return mounted;
   std::error_code error;
   for (auto i = fs::directory_iterator{dir, error}; !error && i != fs::directory_iterator{};
        i.increment(error))

@@ -95,6 +95,8 @@ BOOST_AUTO_TEST_CASE(backups_and_restores_fail_until_the_disk_is_mounted) {
   BOOST_TEST(refused(ctl(node, {"backup", "create", disk / "node"}), error));
   BOOST_TEST(refused(ctl(node, {"backup", "create", "--cluster", disk / "cluster"}), error));
   BOOST_TEST(refused(ctl_offline({"backup", "restore", backups, disk / "data"}), error));
+  BOOST_TEST(refused(ctl_offline({"backup", "list", disk / "node"}), error));
+  BOOST_TEST(refused(ctl(node, {"backup", "verify", disk / "cluster"}), error));
   BOOST_TEST(fs::is_empty(disk));
   BOOST_REQUIRE(mount_memory(disk, "size=2g"));
   BOOST_TEST(ctl(node, {"backup", "create", "--cluster", disk / "cluster"}).status == 0);
