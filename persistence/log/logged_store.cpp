@@ -304,6 +304,8 @@ private:
     identity_.mark = random_number() | 1;
     mark.put(keys::log_mark(), record::encode(record::counter{identity_.mark}));
     done = sorted_->write({&mark, 1}, space::reserve);
+    if (done.ok()) // A later flush might meet a full disk, which would stop RocksDB.
+      (void)sorted_->flush_all();
     return done.ok() ? open_log() : done;
   }
 

@@ -33,7 +33,9 @@ public:
       ++counters_->stalls;
   }
 
-  void OnBackgroundError(rocksdb::BackgroundErrorReason, rocksdb::Status*) override {
+  void OnBackgroundError(rocksdb::BackgroundErrorReason, rocksdb::Status* error) override {
+    if (error->IsNoSpace() && error->severity() >= rocksdb::Status::kHardError)
+      counters_->was_stopped = true;
     ++counters_->errors;
   }
 

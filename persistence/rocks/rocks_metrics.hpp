@@ -39,6 +39,7 @@ struct rocks_counters {
   std::atomic<uint64_t> compacted_bytes = 0;
   std::atomic<uint64_t> stalls = 0;
   std::atomic<uint64_t> errors = 0;
+  std::atomic<bool> was_stopped = false; ///< A full disk has stopped all writes at some time.
 };
 
 /// A listener that counts into `counters`.

@@ -166,6 +166,10 @@ public:
   status ingest(const tail& changes, const std::filesystem::path& scratch) override {
     tune_thread();
     uint64_t errors = counters_->errors;
+#if ROCKSDB_MAJOR < 9 // Its Resume() leaves a flag set, on which an ingestion aborts the process.
+    if (counters_->was_stopped)
+      return {ec::storage_failed, "the disk was completely full: free space, and restart the node"};
+#endif
     auto done = errors != errors_met_ ? db_->Resume() : rocksdb::Status{};
     uint64_t bytes = 0;
     if (done.ok()) {
@@ -174,7 +178,7 @@ public:
         ingest_tail(*db_, [this](const key& x) { return family_of(x); }, changes, scratch, bytes);
     }
     if (!done.ok())
-      return done.IsNoSpace() ? status{ec::storage_full, "the disk is full"} : failed(done);
+      return failed(done);
     ++counters_->flushes;
     counters_->flushed_bytes += bytes;
     return {};
@@ -339,7 +343,9 @@ private:
 
   /// Damage comes with the name of the file, and what to do.
   status failed(const rocksdb::Status& why) const {
-    if (why.IsCorruption() || (why.IsIOError() && !why.IsNoSpace()))
+    if (why.IsNoSpace())
+      return {ec::storage_full, "the disk is full"};
+    if (why.IsCorruption() || why.IsIOError())
       ++failures_;
     if (why.IsCorruption())
       return explain_failure(dir_, names_a_file(why) ? why : damage_that_is_there(why));
@@ -433,12 +439,9 @@ private:
     result = db_->Write(how, &batch_);
     if (result.ok())
       return {};
-    auto text = failed(result).text;
-    if (result.IsNoSpace())
-      poison({ec::storage_full, "the disk is full"});
-    else
-      poison({ec::storage_failed, text});
-    return {ec::storage_failed, text};
+    auto why = failed(result);
+    poison(why);
+    return {ec::storage_failed, why.text};
   }
 
   std::string dir_;

@@ -1,4 +1,5 @@
 #include "persistence/data_directory.hpp"
+#include "persistence/live_files.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "tests/persistence/rows.hpp"
 #include "tests/support/disk_search.hpp"
@@ -295,6 +296,35 @@ BOOST_DATA_TEST_CASE_F(fixture, a_full_disk_loses_nothing_and_is_written_when_it
   auto count = [&found](std::string_view, std::string_view) { return ++found != 0; };
   BOOST_TEST(rows->scan(keys::messages(conversation_in(1), 1, acknowledged), count).ok());
   BOOST_TEST(found == acknowledged);
+  rows.reset();
+}
+
+BOOST_DATA_TEST_CASE_F(fixture, a_store_that_met_a_full_disk_works_or_asks_for_a_restart,
+                       boost::unit_test::data::make({false, true}), has_log) {
+  mounted small{dir};
+  if (!small.ok) {
+    BOOST_TEST_MESSAGE("skipped: no file system can be mounted here");
+    return;
+  }
+  auto upgrade = put(keys::format(), record::format_version);
+  BOOST_TEST(open().text == "");
+  BOOST_TEST(write(*rows, has_log ? upgrade : put(keys::starts(), 1)).text == "");
+  for (std::ofstream filler{dir / "filler"}; filler << std::string(4096, 'x') << std::flush;)
+    continue;
+  std::unique_ptr<live_files> files;
+  (void)list_files(*rows, files);
+  (void)compact(*rows);
+  files.reset();
+  fs::remove(dir / "filler");
+  BOOST_TEST(::mount("none", dir.c_str(), "tmpfs", MS_REMOUNT, "size=256m") == 0);
+  (void)write(*rows, upgrade); // The first write may still report the full disk.
+  BOOST_TEST(write(*rows, upgrade).text == "");
+  BOOST_TEST(write(*rows, put(keys::starts(), 2)).text == "");
+  auto done = compact(*rows);
+  BOOST_TEST((done.ok() || (!has_log && done.text.ends_with("restart the node"))), done.text);
+  BOOST_TEST(open().text == "");
+  BOOST_TEST(number_in(read_row(*rows, keys::starts()).value()) == 2u);
+  BOOST_TEST(compact(*rows).text == "");
   rows.reset();
 }
 
