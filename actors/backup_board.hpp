@@ -48,6 +48,7 @@ public:
 
   /// The runs of `parleyctl compact` that the archiver has not finished.
   std::atomic<uint32_t> compactions{0};
+  std::atomic<uint32_t> failed_compactions{0};
 
 private:
   mutable std::mutex mutex_;

@@ -335,6 +335,8 @@ void gather_dates(const dates& when, gathering& out) {
             when.restore_unreviewed ? 1 : 0);
   out.gauge("parley_store_compactions", "Runs of parleyctl compact that have not ended.",
             when.compactions);
+  out.counter("parley_store_failed_compactions_total",
+              "Runs of parleyctl compact that have failed.", when.failed_compactions);
   auto ends = family(
     "parley_certificate_expires_timestamp_seconds",
     "When a certificate or its authority expires: for clients, for other nodes or for operators. "

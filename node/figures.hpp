@@ -30,6 +30,7 @@ struct dates {
   std::optional<shipping_state> shipping{}; ///< Nothing without continuous backup.
   bool restore_unreviewed = false;
   uint32_t compactions = 0;
+  uint32_t failed_compactions = 0;
 };
 
 /// Everything, as Prometheus wants it. From any thread; takes less than a millisecond.

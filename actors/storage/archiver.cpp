@@ -64,6 +64,7 @@ void archiver_state::shrink_store() {
 void archiver_state::merge() const {
   auto began = now_of(self).steady;
   auto done = compact(*source.rows);
+  board->failed_compactions += done.ok() ? 0 : 1;
   --board->compactions;
   auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(now_of(self).steady - began);
   if (done.ok())

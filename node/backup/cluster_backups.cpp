@@ -181,13 +181,20 @@ void cluster_backups::run(const admin::cluster_backup& job, cause why,
 
 void cluster_backups::note(const change_operations& x) const {
   auto stop = stopped_.get_token();
+  std::string why = "shard 0 does not answer";
   for (unsigned tries = 0; tries < limits::backup_attempts && !stop.stop_requested(); ++tries) {
     auto bytes = ask(admin::give_command{admin::every_shard{}, x});
-    if (std::holds_alternative<facts>(admin::decode_reply(bytes)->body))
+    auto reply = admin::decode_reply(bytes);
+    if (std::holds_alternative<facts>(reply->body))
       return;
+    if (auto refused = std::get_if<admin::error>(&reply->body);
+        refused != nullptr && refused->code == ec::storage_full) {
+      why = "the node's disk is full";
+      break;
+    }
     pause_for(limits::backup_attempts_apart, stop);
   }
-  log::warn("event=backup-not-noted text={}", "shard 0 does not answer");
+  log::warn("event=backup-not-noted text={}", why);
 }
 
 status cluster_backups::take_with_retries(const backup_plan& plan, const std::stop_token& stop,

@@ -29,7 +29,8 @@ struct small_disk {
     auto fd = ::open((path / "ballast").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     auto room = std::filesystem::space(path).available;
     auto taken = ::lseek(fd, 0, SEEK_END);
-    BOOST_REQUIRE(::posix_fallocate(fd, taken, static_cast<off_t>(room - leave)) == 0);
+    BOOST_REQUIRE(
+      (room == leave || ::posix_fallocate(fd, taken, static_cast<off_t>(room - leave)) == 0));
     ::close(fd);
   }
 

@@ -301,7 +301,9 @@ status backup_writer::count_some() {
 status backup_writer::list_rows() {
   had_space_ = from_.rows->has_space();
   if (auto listed = list_files(*from_.rows, pinned_); !listed.ok())
-    return listed;
+    return listed.code != ec::storage_full // That code would blame the backup's disk.
+             ? listed
+             : status{ec::storage_failed, "the disk of " + from_.data_dir.string() + " is full"};
   for (auto& x : pinned_->all()) {
     auto size = x.size + (from_.cipher ? disk_cipher::header_bytes : 0);
     auto info = stat_of(from_.data_dir / rows_folder / x.name);

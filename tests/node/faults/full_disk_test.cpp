@@ -1,4 +1,6 @@
+#include "tests/support/ctl.hpp"
 #include "tests/support/device.hpp"
+#include "tests/support/refusal.hpp"
 #include "tests/support/small_disk.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -79,6 +81,32 @@ BOOST_AUTO_TEST_CASE(a_nearly_full_disk_refuses_writes_until_there_is_room,
   survive_a_full_disk(node, disk, 65 << 20);
 }
 
+BOOST_AUTO_TEST_CASE(backups_and_compactions_report_a_full_disk_and_work_again_afterwards,
+                     *boost::unit_test::precondition(mounts_allowed)) {
+  small_disk disk{"size=256m"};
+  auto backups = disk.place.path() / "backups";
+  node_process node{disk.path / "data", {"--disk-reserve", "64"}};
+  auto ada = import_person(node, "ada");
+  disk.fill(32 << 20);
+  wait_until("it is noticed",
+             [&] { return ada.refusal_of(ada.text("ada", "no room")) == ec::storage_full; });
+  auto rejected = ada.last_counter();
+  BOOST_TEST(ctl(node, {"backup", "create", "--cluster", disk.place.path() / "whole"}).status == 0);
+  BOOST_TEST(node.log().find("backup-not-noted") == std::string::npos);
+
+  wait_until("a compaction finds no room", [&] { // The first ones free the log's files.
+    disk.fill(0);
+    return static_cast<bool>(refused(ctl(node, {"compact", "--wait"}), "compaction has failed"));
+  });
+
+  disk.empty();
+  wait_until("it stores again",
+             [&] { return ada.refusal_of(ada.text("ada", "no room", rejected)) == ec::none; });
+  wait_until("a backup works",
+             [&] { return ctl(node, {"backup", "create", backups}).status == 0; });
+  BOOST_TEST(ctl(node, {"compact", "--wait"}).status == 0);
+}
+
 BOOST_AUTO_TEST_CASE(a_disk_without_room_for_new_files_is_full,
                      *boost::unit_test::precondition(mounts_allowed)) {
   small_disk disk{"size=64m,nr_inodes=2000"};
@@ -125,6 +153,9 @@ BOOST_AUTO_TEST_CASE(a_disk_without_a_byte_left_stops_writes_until_there_is_room
   BOOST_TEST(bob.push<wire::message>()->seq == 1u);
   auto page = bob.ask<wire::history_page>(wire::read_history{bob.with("ada"), 1, 0, 0});
   BOOST_TEST(!page->records.empty());
+  auto backup = ctl(node, {"backup", "create", disk.place.path() / "backups"});
+  BOOST_TEST((backup.status == 0 || refused(backup, node.data_dir().string() + " is full")),
+             backup.err);
   BOOST_TEST(node.running());
   disk.empty();
   wait_until("it writes again",

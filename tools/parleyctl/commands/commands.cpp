@@ -68,6 +68,12 @@ int compact_and_wait(const options& how) {
   if (how.at)
     return fail(bad_usage, "--wait cannot be used with --at: name the node with --node");
   patient_connection node{how};
+  auto count_failures = [&node] {
+    auto figures = node.ask(admin::ask_figures{});
+    auto count = find_fact(figures, "parley_store_failed_compactions_total");
+    return count != nullptr ? std::get<double>(count->value) : 0;
+  };
+  auto failures = count_failures();
   node.ask(admin::compact{});
   for (auto is_running = true; is_running; std::this_thread::sleep_for(limits::erasure_poll)) {
     auto figures = node.ask(admin::ask_figures{});
@@ -76,6 +82,8 @@ int compact_and_wait(const options& how) {
       return fail(failed, "the node is too old for --wait; its log shows the end as files-merged");
     is_running = std::get<double>(running->value) != 0;
   }
+  if (count_failures() > failures)
+    return fail(failed, "the compaction has failed; see files-not-merged in the node's log");
   return how.json ? print(nlohmann::json{{"merging", false}})
                   : print(std::string{"the compaction has ended\n"});
 }
