@@ -101,7 +101,7 @@ export class Cache {
   /** Takes the final refusal of a request. A confined user gets some profiles only with pages. */
   refused(member: string, { name, room, which }: Fields, code: ErrorCode): void {
     if (member === "profile" && code === "unknown_user")
-      this.people.doubtful([normalize(name as string)]).forEach(x => this.people.forget(x));
+      this.people.doubt(normalize(name as string));
     if (member === "members" && code === "forbidden" && !which)
       this.#change(room as string, details => details && { ...details, page: undefined });
   }
@@ -121,7 +121,7 @@ export class Cache {
   setRow(id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined): void {
     void this.#writer.write(["list", id, row]);
     if (before?.kind === "direct" && before.title !== row?.title) // The account is gone.
-      this.people.doubtful([before.title]).forEach(name => this.people.forget(name));
+      this.people.doubt(before.title);
     const from = !row || row.last_seq ? Infinity : Math.max(row.first_seq, row.kept_from ?? 0);
     if (from === Infinity || (before && from > (this.#keptFrom.get(id) ?? 1)))
       this.messages.removeBefore(id, from);
@@ -186,7 +186,7 @@ export class Cache {
       await allPins(history);
     await this.messages.settled;
     // The pages have renewed the profiles of all whom they name. The others may have been erased.
-    this.people.doubtful([...messages, ...pins].flatMap(namesIn)).forEach(name => this.people.forget(name));
+    [...messages, ...pins].flatMap(namesIn).forEach(name => this.people.doubt(name));
   }
 
   /**

@@ -72,7 +72,7 @@ export class Device {
         this.#reloadList(); // A clock that was set may have erased last messages before their time.
       },
     });
-    const sealed = this.#sealed = new SealedConversations(session, store, writer, options, {
+    const sealed = this.#sealed = new SealedConversations(session, store, writer, {
       sealed: conversation => emit("sealed", conversation),
       changed: reopen => {
         if (reopen)

@@ -9,7 +9,6 @@ import { interrupted, noModule, ParleyError, rethrowRetryable, toError } from ".
 import { mentionedIn } from "../wire/mentions.js";
 import { isSealed, marked, unreadable } from "../wire/protection.js";
 import type { Fields, Happened, Message } from "../wire/types.js";
-import type { Options } from "./contract.js";
 import type { Address, Port, SealerServices } from "./sealing_contract.js";
 import type { Session } from "./session.js";
 
@@ -23,18 +22,16 @@ export class SealedConversations {
   #session: Session;
   #store: FallbackStore;
   #writer: Writer;
-  #options: Options;
   #owner: Owner;
   #sealed: Set<string>;
   /** The conversations that the node has called not sealed on this connection. */
   #plain = new Set<string>();
   #sealer: Promise<SealerServices> | undefined;
 
-  constructor(session: Session, store: FallbackStore, writer: Writer, options: Options, owner: Owner) {
+  constructor(session: Session, store: FallbackStore, writer: Writer, owner: Owner) {
     this.#session = session;
     this.#store = store;
     this.#writer = writer;
-    this.#options = options;
     this.#owner = owner;
     this.#sealed = new Set(session.identity.sealed);
   }
@@ -57,7 +54,7 @@ export class SealedConversations {
    */
   isPlain(conversation: string): boolean {
     return !this.has(conversation)
-      && (!this.#session.features.includes(this.#options.sealing ? "sealed" : "sealing")
+      && (!this.#session.features.includes(this.#session.options.sealing ? "sealed" : "sealing")
         || this.#plain.has(conversation));
   }
 
@@ -134,7 +131,7 @@ export class SealedConversations {
   /** A logout has deleted the device's key package on the node, so `keys` publishes it again. */
   async connected(): Promise<void> {
     this.#plain.clear();
-    if (this.#options.sealing && (await this.#store.read("keys", "own"))[0])
+    if (this.#session.options.sealing && (await this.#store.read("keys", "own"))[0])
       await this.#load().then(sealer => sealer.keys()).catch(ignore);
   }
 
@@ -143,9 +140,9 @@ export class SealedConversations {
   }
 
   #load(): Promise<SealerServices> {
-    return this.#sealer ??= Promise.resolve().then(this.#options.sealing).catch(ignore).then(module => {
+    return this.#sealer ??= Promise.resolve().then(this.#session.options.sealing).catch(ignore).then(module => {
       if (module)
-        return module.openSealer(this.#options.user, this.#port());
+        return module.openSealer(this.#session.options.user, this.#port());
       this.#sealer = undefined;
       throw toError(noModule);
     });

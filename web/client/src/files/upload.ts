@@ -40,15 +40,15 @@ const headers = { "Content-Type": "application/octet-stream" };
 type Fetch = (path: string, init: RequestInit) => Promise<Response>;
 
 export async function upload(file: NamedBlob, fetch: Fetch, options: UploadOptions = {}): Promise<FileRef> {
-  const { thumbnail, signal, onProgress, onPrepare } = options;
+  const { thumbnail, signal } = options;
   const small = thumbnail && await uploadBytes(thumbnail, fetch, { signal });
   return {
-    ...await uploadBytes(file, fetch, { signal, onProgress, onPrepare }), ...traitsOf(options),
+    ...await uploadBytes(file, fetch, options), ...traitsOf(options),
     ...small && { thumbnail: pick(small, ["type", "size", "sha256"]) },
   };
 }
 
-async function uploadBytes(file: NamedBlob, fetch: Fetch, options: UploadOptions): Promise<FileRef> {
+async function uploadBytes(file: NamedBlob, fetch: Fetch, options: Progress): Promise<FileRef> {
   const { name = "file", type, size } = file;
   const hash = new Sha256();
   let sha256 = "";

@@ -27,20 +27,21 @@ export class PeopleCache {
       this.#writer.after(() => this.#prune());
   }
 
-  forget(name: string): void {
+  #forget(name: string): void {
     this.renewed.delete(name);
     if (name) // An empty key would empty the table.
       void this.#writer.write(["people", name]);
   }
 
-  /** Those of the names for which the node has given no profile on this connection. */
-  doubtful(names: string[]): string[] {
-    return [...new Set(names)].filter(name => !this.renewed.has(name));
+  /** Forgets a profile, unless the node has given it on this connection. */
+  doubt(name: string): void {
+    if (!this.renewed.has(name))
+      this.#forget(name);
   }
 
   /** Leaves room for the writes until the next time. */
   async #prune(): Promise<void> {
     const newestFirst = (await this.#store.read("people")).sort((a, b) => b[1] - a[1]);
-    newestFirst.slice(maxCachedProfiles * 0.9).forEach(([{ name }]) => this.forget(name));
+    newestFirst.slice(maxCachedProfiles * 0.9).forEach(([{ name }]) => this.#forget(name));
   }
 }

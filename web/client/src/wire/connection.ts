@@ -129,13 +129,13 @@ export class Connection {
   #flush(): void {
     const isDue = !this.#ackPause || this.#queue.length || this.#ackedMessages >= ackMessages;
     let batch = isDue && this.#acks.size && !this.#closed ? this.#takeAcks() : "";
-    while (this.opened && !this.#closed && this.#queue[0]) {
+    while (this.opened && this.#queue[0]) {
       const [text, cost] = this.#queue[0];
       const noCredit = this.#requests >= this.#maxRequests || this.#bytes + cost > this.#maxBytes;
-      if ((cost && this.#requests && noCredit) || (batch && batch.length + text.length > maxBatch))
+      if ((this.#requests && noCredit) || (batch && batch.length + text.length > maxBatch))
         break;
       this.#queue.shift();
-      this.#requests += cost && 1;
+      ++this.#requests;
       this.#bytes += cost;
       batch += (batch && ",") + text;
     }
