@@ -2,13 +2,49 @@ import assert from "node:assert/strict";
 
 import { becomes, until } from "../../../web/test/wait.js";
 import { addressOf, allStored, textsOf, type Client } from "../client.js";
+import type { Frame } from "../frame_proxy.js";
 import type { Window } from "../protocol.js";
-import { expire, numbered, write, type Scenario } from "../scenario.js";
-import { catchesUp, roomWithPins } from "./cached.js";
+import { expire, numbered, write, type Scenario, type Stage } from "../scenario.js";
+import { catchesUp, comesToRest, roomWithPins } from "./cached.js";
 
 const lastTexts = async (ada: Client) => (await ada.list()).map(x => x.last?.text || undefined);
 const poll = { options: ["a", "b"] };
 const lastName = ({ messages }: Window) => messages.at(-1)?.name;
+const seesRecall = ({ proxy }: Client) =>
+  proxy.seen("< message", 1, x => x.value.type === "revision" && x.value.change === "recall");
+
+/** The node reads a page for the client's view. Reactions, a vote, an edit and a recall arrive before that page. */
+async function keepsWhatOvertakesPage({ ada, bob }: Stage, client: Client): Promise<void> {
+  const { conversation: to } = await write(bob, ada, "liked", "to edit", "needle");
+  await bob.http("POST", `conversations/${to}/messages`, { text: "poll", poll });
+  await ada.gets("liked", "to edit", "needle", "poll");
+  await comesToRest(ada);
+  const pages = client.proxy.hold("< history");
+  if (client !== ada)
+    await client.open();
+  await client.online();
+  const opened = client.call("window", { to });
+  await pages.count(1);
+  await comesToRest(client);
+  const messages = `conversations/${to}/messages`;
+  await bob.http("PUT", `${messages}/1/reactions?reaction=yes`);
+  await ada.user.http("PUT", `${messages}/1/reactions?reaction=yes`);
+  await bob.http("PUT", `${messages}/4/vote`, { options: [1] });
+  await bob.http("PATCH", `${messages}/2`, { text: "edited" });
+  await bob.http("DELETE", `${messages}/3`);
+  await seesRecall(client);
+  await comesToRest(client);
+  pages.release();
+  await opened;
+  const seesChanges = () => client.sees(to,
+    x => [textsOf(x), x.messages[0]?.reactions, x.messages[0]?.reacted, x.messages.at(-1)?.tally?.counts],
+    [["liked", "edited", "poll"], { yes: 2 }, ["yes"], [0, 1]]);
+  await seesChanges();
+  await comesToRest(client);
+  await client.reopenOffline();
+  await seesChanges();
+  assert.deepEqual(await client.closeAndFind("needle"), []);
+}
 
 export const cache: Scenario[] = [{
   rule: "K1", claim: "a start on a dead network shows list, messages, pins, names, receipts and permissions",
@@ -58,6 +94,12 @@ export const cache: Scenario[] = [{
     await ada.shows(to, ...numbered(31, 230));
   },
 }, {
+  rule: "K2", claim: "a late page undoes no change of a cached message", needs: "cache",
+  run: stage => keepsWhatOvertakesPage(stage, stage.ada),
+}, {
+  rule: "K2", claim: "a new device caches a late page with the changes that have overtaken it", needs: "cache",
+  run: async stage => keepsWhatOvertakesPage(stage, await stage.another()),
+}, {
   rule: "K2", claim: "reactions take no place in the cache", needs: "cache",
   async run({ ada, proxy, bob }) {
     const { conversation: to, seq } = await write(bob, ada, "1", "2");
@@ -77,6 +119,31 @@ export const cache: Scenario[] = [{
     await bob.http("DELETE", needle);
     await ada.sees(room, x => [textsOf(x), x.pins], [["stays"], ["stays"]]);
     assert.deepEqual(await ada.closeAndFind("stays", "needle"), ["stays"]);
+  },
+}, {
+  rule: "K4", claim: "a late page of pins brings no recalled message into the cache", needs: "cache",
+  async run(stage) {
+    const { room, needle } = await roomWithPins(stage);
+    await write(stage.bob, room, ...numbered(1, 60)); // A new device has the pinned messages only as pins.
+    const phone = await stage.another();
+    const late: Frame[] = [];
+    phone.proxy.intercept("< history", page => {
+      const request = phone.proxy.frames("> history").find(x => x.link === page.link && x.id === page.id);
+      return !!request?.value.pinned && late.push(page) > 0;
+    });
+    await phone.open();
+    await phone.sees(room, x => textsOf(x).at(-1), "60");
+    await until(() => late[0]);
+    await comesToRest(phone);
+    const stale = [...late];
+    await stage.bob.http("DELETE", needle);
+    await seesRecall(phone);
+    await comesToRest(phone);
+    stale.forEach(page => page.pass()); // No later page corrects them.
+    await comesToRest(phone);
+    await phone.reopenOffline();
+    await phone.sees(room, x => x.pins, ["stays"]);
+    assert.deepEqual(await phone.closeAndFind("stays", "needle"), ["stays"]);
   },
 }, {
   rule: "K4", claim: "a cached message disappears without a network", needs: "cache",

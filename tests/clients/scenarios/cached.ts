@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 
 import { eventually } from "../../../web/test/wait.js";
+import type { Client } from "../client.js";
 import { createRoom, write, type Stage } from "../scenario.js";
 
 /** Makes a room with the messages "stays" and "needle". Both are pinned, and ada has seen that. */
@@ -16,15 +17,20 @@ export async function roomWithPins({ ada, bob }: Stage) {
   return { room, needle: `conversations/${room}/messages/${seq}` };
 }
 
+/** Waits until no other frame passes during a ping. */
+export async function comesToRest(client: Client): Promise<void> {
+  for (let frames = 0; frames < client.proxy.log.length;) {
+    frames = client.proxy.log.length + 2;
+    await client.roundTrip();
+  }
+}
+
 /** Runs `action`, and waits until the library has the answer to its first request for the list after that. */
 export async function catchesUp({ ada, proxy }: Stage, action: () => unknown): Promise<void> {
   const { link } = proxy.log.at(-1)!;
   await action();
   await proxy.seen("< conversations", 1, x => x.link > link && x.value.cursor);
-  for (let frames = 0; frames < proxy.log.length;) { // It may go on to read what has changed.
-    frames = proxy.log.length + 2;
-    await ada.roundTrip();
-  }
+  await comesToRest(ada); // It may go on to read what has changed.
 }
 
 /** Starts the closed chat until a catch-up has removed these texts from its store. The chat is closed afterwards. */

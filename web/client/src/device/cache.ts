@@ -11,7 +11,7 @@ import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
 import { includesUpTo, removeReplaced } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
-import { beginsStay, changesPast, namesIn, outdatedBy } from "../wire/messages.js";
+import { beginsStay, changesPast, namesIn, outdatedBy, targetOf } from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
 import type {
   ConversationInfo, Fields, Gone, Happened, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo,
@@ -203,6 +203,8 @@ export class Cache {
     const least = Math.max(row?.first_seq ?? 0, messages.filter(x => beginsStay(x, user)).at(-1)?.seq ?? 0);
     const first = (back && more && messages[0]?.seq) || from;
     const last = ((pinned ? back || !more : back && to) ? to || head : messages.at(-1)?.seq) ?? to ?? 0;
+    // The page may lack these, and the cache may have folded them into the messages that the page replaces.
+    const overtaking = this.#list.recentAfter(id, asOf).filter(targetOf);
     this.messages.change(id, (records, pins) => {
       const all = pinned ? pins : records;
       const before = new Map(records);
@@ -218,6 +220,7 @@ export class Cache {
         else if (known || (adds && (pinned || !this.#receiver.isComing(x))))
           all.set(x.seq, x);
       }
+      overtaking.forEach(x => all.set(x.seq, x));
       records.forEach(x => x.seq < least && records.delete(x.seq));
     });
   }

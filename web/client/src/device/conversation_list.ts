@@ -20,7 +20,7 @@ export class ConversationList {
   declare readonly rows: Map<string, ConversationInfo>;
   #session: Session;
   #onChange: OnChange;
-  /** The last records of all conversations. They may have overtaken a row. */
+  /** The last records of all conversations. They may have overtaken a row or a page of history. */
   #recent: Message[] = [];
 
   constructor(session: Session, rows: ConversationInfo[], onChange: OnChange) {
@@ -39,7 +39,7 @@ export class ConversationList {
     delete row.revised;
     delete row.revised_seqs;
     this.doubtful.delete(id);
-    this.#recent.forEach(x => x.conversation === id && x.seq > row.head && (row = this.#withRecord(row, x)));
+    this.recentAfter(id, row.head).forEach(x => row = this.#withRecord(row, x));
     if (row.head < (this.rows.get(id)?.head ?? 0) && !row.last_seq)
       return void this.doubtful.add(id);
     this.#set(row);
@@ -66,6 +66,11 @@ export class ConversationList {
       this.#set(this.#withRecord(row, record));
     else
       this.doubtful.add(record.conversation);
+  }
+
+  /** The records behind a seq that have come lately, in order. */
+  recentAfter(id: string, seq: number): Message[] {
+    return this.#recent.filter(x => x.conversation === id && x.seq > seq);
   }
 
   /** Shows a read mark that the node does not have yet. `cached` may lag behind the row, or be empty. */

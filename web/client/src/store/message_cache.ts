@@ -5,7 +5,7 @@
 import { bytesAfterPruning, maxCachedBytes, maxCachedMessages, recordsPerCompaction } from "../limits.js";
 import { withKey } from "../util/basics.js";
 import { eraseExpired, fold, type Records } from "../wire/fold.js";
-import { expiryOf, revised, tombstone } from "../wire/messages.js";
+import { expiryOf, tombstone } from "../wire/messages.js";
 import type { Gone, Happened, Message } from "../wire/types.js";
 import { cacheTables, clearing, type Identity, type Store } from "./store.js";
 import type { Writer } from "./writer.js";
@@ -56,8 +56,8 @@ export class MessageCache {
     this.after(() => this.#later.delete(x.conversation + x.seq), () => this.#sweepFor(x));
     this.#put("messages", x);
     if (isUnpinned || changesText || x.seq % recordsPerCompaction === 0)
-      this.change(x.conversation, (_, pins) => isUnpinned ? pins.delete((x as Happened).target!)
-        : pins.forEach(pin => changesText && pins.set(pin.seq, revised(pin, x))));
+      this.change(x.conversation, (_, pins) =>
+        isUnpinned ? pins.delete((x as Happened).target!) : changesText && pins.set(x.seq, x));
   }
 
   /** Removes the content of these messages and of their edits. */
@@ -88,7 +88,7 @@ export class MessageCache {
       const pinned = bySeq(pins);
       edit(records, pinned);
       this.#replace("messages", messages, lastMessages(records, this.#keeper.identity.user!));
-      this.#replace("pins", pins, [...pinned.values()].filter(x => x.type !== "tombstone"));
+      this.#replace("pins", pins, fold(pinned, this.#keeper.identity.user!).filter(x => x.type !== "tombstone"));
     });
   }
 
