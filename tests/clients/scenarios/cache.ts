@@ -13,6 +13,20 @@ const lastName = ({ messages }: Window) => messages.at(-1)?.name;
 const seesRecall = ({ proxy }: Client) =>
   proxy.seen("< message", 1, x => x.value.type === "revision" && x.value.change === "recall");
 
+/** ada writes to bob, and gets no row from the node. Her list has the chat, also after a start without a network. */
+async function listsOwnMessageWithoutRow({ ada, proxy, bob }: Stage): Promise<void> {
+  proxy.hold("< conversation");
+  proxy.hold("< conversations");
+  const { conversation } = await ada.send(bob, "own");
+  await ada.sees(conversation, x => textsOf(x).at(-1), "own");
+  await comesToRest(ada);
+  const { conversations } = await ada.user.http<{ conversations: { conversation: string }[] }>("GET", "conversations");
+  assert.deepEqual(conversations.map(x => x.conversation), [conversation]);
+  await ada.reopenOffline();
+  await becomes(async () => (await ada.list()).map(x => [x.conversation, x.title, x.last?.text]),
+    [[conversation, bob.name, "own"]]);
+}
+
 /** The node reads a page for the client's view. Reactions, a vote, an edit and a recall arrive before that page. */
 async function keepsWhatOvertakesPage({ ada, bob }: Stage, client: Client): Promise<void> {
   const { conversation: to } = await write(bob, ada, "liked", "to edit", "needle");
@@ -81,6 +95,23 @@ export const cache: Scenario[] = [{
     await phone.reopenOffline();
     await phone.shows(conversation, "old", "older than the device");
     await becomes(() => lastTexts(phone), ["older than the device"]);
+  },
+}, {
+  rule: "K1", claim: "the list keeps a new chat whose row has not arrived", needs: "cache",
+  only: ["Kotlin", "Dart", "Swift"], // JavaScript stores no row before the chat's announcement.
+  async run(stage) {
+    await catchesUp(stage, () => stage.ada.reopen());
+    await listsOwnMessageWithoutRow(stage);
+  },
+}, {
+  rule: "K1", claim: "the list keeps a hidden chat that the user has written to", needs: "cache",
+  async run(stage) {
+    const { ada, bob } = stage;
+    const { conversation } = await write(bob, ada, "theirs");
+    await becomes(() => lastTexts(ada), ["theirs"]);
+    await ada.user.http("PATCH", `conversations/${conversation}`, { hidden: true });
+    await becomes(() => lastTexts(ada), []);
+    await listsOwnMessageWithoutRow(stage);
   },
 }, {
   rule: "K2", claim: "the cache has the end of a long conversation, and not its beginning", needs: "cache",

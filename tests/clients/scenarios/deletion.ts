@@ -126,6 +126,20 @@ export const deletion: Scenario[] = [{
     await erases(stage, "needle");
   },
 }, {
+  rule: "K3", claim: "a new chat that was deleted before its row arrived leaves the list and the disk", needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await catchesUp(stage, () => ada.reopen());
+    const held = proxy.hold("< conversations");
+    const { conversation } = await ada.send(bob, "needle");
+    await ada.reopenOffline();
+    held.drop();
+    await remove(stage, conversation);
+    await catchesUp(stage, () => ada.goOnline());
+    await becomes(() => ada.list(), []);
+    assert.deepEqual(await ada.closeAndFind("needle"), []);
+  },
+}, {
   rule: "K3", claim: "a message that waited during the deletion of its direct chat begins it again", needs: "cache",
   async run(stage) {
     const { ada, bob } = stage;

@@ -43,7 +43,7 @@ final Tests outboxTests = {
     var chat = await x.phone();
     final sent = await chat.send('@${x.bob}', 'needle');
     await chat.window(sent.conversation).states.firstWhere((y) => y.rows.firstOrNull?.message.ordinal == 1);
-    await chat.conversations.firstWhere((y) => y.firstOrNull?.conversation.head == sent.seq);
+    await listsLast(chat, 'needle');
     await chat.close();
     chat = await x.phone(isOffline: true);
     await chat.edit(sent.conversation, sent.seq, SendMessageBody(text: 'edited'));

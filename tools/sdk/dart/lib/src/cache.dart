@@ -117,7 +117,7 @@ class Cache extends Live {
   }
 
   void receiveAnswered(Entry entry, Sent sent) {
-    list.receiveAnswered(entry, sent.seq);
+    list.receiveAnswered(entry, sent);
     of(sent.conversation).receiveAnswered(entry, sent.seq);
   }
 

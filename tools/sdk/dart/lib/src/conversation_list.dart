@@ -42,9 +42,16 @@ class ConversationList extends Live {
 
   void doubt() => _changes.raise();
 
-  void receiveAnswered(Entry entry, int seq) {
-    if (entry.unsent.request == 'send' && seq > (_rows[entry.conversation]?.head ?? 0))
-      answered[entry.conversation] = entry;
+  /// A new direct chat gets a provisional row, because the chat may close before the node's row arrives.
+  void receiveAnswered(Entry entry, Sent sent) {
+    final known = _rows[entry.conversation];
+    if (entry.unsent.request != 'send' || sent.seq <= (known?.head ?? 0)) return;
+    answered[entry.conversation] = entry;
+    if (known != null || sent.repeated == true) return; // The chat may have been deleted since the first answer.
+    if (newChat(entry) case final row?) {
+      _put(row.copy({'head': sent.seq - 1, 'active': sent.time}).showing(entry.draft(session.me)));
+      doubt();
+    }
   }
 
   void expire() {

@@ -1,9 +1,31 @@
 import 'dart:math';
 
+import 'entry.dart';
 import 'generated/models.dart';
 import 'messages.dart';
 import 'model.dart';
 import 'timeline.dart';
+
+/// Returns the empty row of the direct chat that [entry] begins, or null if it is not addressed to a name.
+Conversation? newChat(Entry entry) {
+  final to = entry.unsent.fields['to'] as String? ?? '';
+  if (!to.startsWith('@')) return null;
+  return Conversation(
+    conversation: entry.conversation,
+    kind: 'direct',
+    title: to.substring(1).toLowerCase(),
+    head: 0,
+    read: 0,
+    unread: 0,
+    firstSeq: 1,
+    lastSeq: 0,
+    mentions: 0,
+    active: 0,
+    pinned: false,
+    mutedUntil: 0,
+    hidden: false,
+  );
+}
 
 /// The changes of a row of the list. They use no clock and no network.
 extension Listing on Conversation {
@@ -27,6 +49,7 @@ extension Listing on Conversation {
     if (record.apart == true || record is! ContentMessage && record is! RevisionMessage) return row;
     if (record is ContentMessage) row = row.showing(record);
     if (record.sender == user) {
+      if (record is ContentMessage) row = row.copy({'hidden': false});
       return record.keepsUnread == true ? row : row.copy({'read': record.seq, 'unread': 0, 'mentions': 0});
     }
     if (record is! ContentMessage || record.seq <= read) return row;

@@ -50,7 +50,7 @@ class ShownList {
     final me = _cache.session.me;
     bool isListed(Message x) => x is ContentMessage && !(x.mayBeApart && Marks.of(_cache.rows, id).keepsThreadsApart);
     final index = entries.lastIndexWhere((x) => isListed(x.draft(me)));
-    var row = _cache.list[id] ?? _newChat(entries.first);
+    var row = _cache.list[id] ?? newChat(entries.first);
     if (row == null) return null;
     if (index >= 0) {
       final draft = entries[index].draft(me);
@@ -61,25 +61,5 @@ class ShownList {
       if (row!.last case final ContentMessage last) row = row.revisedBy(draft.after(last));
     }
     return row;
-  }
-
-  Conversation? _newChat(Entry entry) {
-    final to = entry.unsent.fields['to'] as String? ?? '';
-    if (!to.startsWith('@')) return null;
-    return Conversation(
-      conversation: entry.conversation,
-      kind: 'direct',
-      title: to.substring(1).toLowerCase(),
-      head: 0,
-      read: 0,
-      unread: 0,
-      firstSeq: 1,
-      lastSeq: 0,
-      mentions: 0,
-      active: 0,
-      pinned: false,
-      mutedUntil: 0,
-      hidden: false,
-    );
   }
 }

@@ -88,7 +88,7 @@ final class Cache: Live {
     }
 
     func receiveAnswered(_ entry: Entry, _ sent: Sent) {
-        list.receiveAnswered(entry, sent.seq)
+        list.receiveAnswered(entry, sent)
         of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 

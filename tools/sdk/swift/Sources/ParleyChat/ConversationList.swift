@@ -34,9 +34,15 @@ final class ConversationList: Live {
 
     func doubt() { changes.raise() }
 
-    func receiveAnswered(_ entry: Entry, _ seq: Int) {
-        let id = entry.conversation
-        if entry.unsent.request == "send" && seq > all[id]?.head ?? 0 { answered[id] = entry }
+    /// A new direct chat gets a provisional row, because the chat may close before the node's row arrives.
+    func receiveAnswered(_ entry: Entry, _ sent: Sent) {
+        let known = all[entry.conversation]
+        guard entry.unsent.request == "send", sent.seq > known?.head ?? 0 else { return }
+        answered[entry.conversation] = entry
+        if known != nil || sent.repeated == true { return }  // The chat may have been deleted since the first answer.
+        guard let row = Conversation.newChat(entry) else { return }
+        put(row.with(["head": sent.seq - 1, "active": sent.time]).showing(entry.draft(session.me.user, session.ownId)))
+        doubt()
     }
 
     func expire() {

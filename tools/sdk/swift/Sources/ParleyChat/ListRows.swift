@@ -2,6 +2,15 @@
 extension Conversation {
     var partner: String? { kind == .direct ? title : nil }
 
+    /// Returns the empty row of the direct chat that `entry` begins, or nil if it is not addressed to a name.
+    @ChatActor
+    static func newChat(_ entry: Entry) -> Self? {
+        let to: String? = entry.unsent.fields.field("to")
+        guard let to, to.hasPrefix("@") else { return nil }
+        let title = to.dropFirst().lowercased()
+        return Conversation(json: ["conversation": entry.conversation, "kind": "direct", "title": title])
+    }
+
     /// Only a message can be `last`. The node reports no erasure after the user has left, so such a row has none.
     func showing(_ x: Message?) -> Self { with(["last": lastSeq == 0 ? x?.content : nil]) }
 
@@ -20,6 +29,7 @@ extension Conversation {
         if record.apart == true || record.content == nil && record.revision == nil { return row }
         if record.content != nil { row = row.showing(record) }
         if record.sender == user {
+            if record.content != nil { row = row.with(["hidden": false]) }
             return record.keepsUnread == true ? row : row.with(["read": record.seq, "unread": 0, "mentions": 0])
         }
         guard let content = record.content, record.seq > read else { return row }

@@ -50,7 +50,7 @@ final class ShownList {
     }
 
     private func foreseen(_ entries: [Entry]) -> Conversation? {
-        guard var row = cache.list[entries[0].conversation] ?? newChat(entries[0]) else { return nil }
+        guard var row = cache.list[entries[0].conversation] ?? .newChat(entries[0]) else { return nil }
         let index = entries.lastIndex { isListed(draft(of: $0)) }
         if let index {
             let last = draft(of: entries[index])
@@ -62,12 +62,5 @@ final class ShownList {
             row = row.revised(by: .revision(revision.after(last)))
         }
         return row
-    }
-
-    private func newChat(_ entry: Entry) -> Conversation? {
-        let to: String? = entry.unsent.fields.field("to")
-        guard let to, to.hasPrefix("@") else { return nil }
-        let title = to.dropFirst().lowercased()
-        return Conversation(json: ["conversation": entry.conversation, "kind": "direct", "title": title])
     }
 }

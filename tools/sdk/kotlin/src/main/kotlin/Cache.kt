@@ -94,7 +94,7 @@ internal class Cache(
     }
 
     fun receiveAnswered(entry: Entry, sent: Sent) {
-        list.receiveAnswered(entry, sent.seq)
+        list.receiveAnswered(entry, sent)
         of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 

@@ -6,6 +6,7 @@ import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.Message
+import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 
 /**
@@ -40,9 +41,15 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
 
     fun doubt() = changes.raise()
 
-    fun receiveAnswered(entry: Entry, seq: Long) {
-        val id = entry.conversation
-        if (entry.unsent.request == "send" && seq > (rows[id]?.head ?: 0)) answered[id] = entry
+    /** A new direct chat gets a provisional row, because the chat may close before the node's row arrives. */
+    fun receiveAnswered(entry: Entry, sent: Sent) {
+        val known = rows[entry.conversation]
+        if (entry.unsent.request != "send" || sent.seq <= (known?.head ?: 0)) return
+        answered[entry.conversation] = entry
+        if (known != null || sent.repeated == true) return // The chat may have been deleted since the first answer.
+        val row = newChat(entry) ?: return
+        put(row.copy(head = sent.seq - 1, active = sent.time).showing(entry.draft(session.me.user)))
+        doubt()
     }
 
     fun expire() {

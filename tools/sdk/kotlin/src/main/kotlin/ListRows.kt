@@ -1,5 +1,6 @@
 package parley.chat
 
+import kotlinx.serialization.json.JsonPrimitive
 import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.Message
@@ -9,6 +10,15 @@ import parley.chat.model.TombstoneMessage
 // The changes of a row of the list. They use no clock and no network.
 
 internal val Conversation.partner get() = title.takeIf { kind == "direct" }
+
+/** Returns the empty row of the direct chat that [entry] begins, or null if it is not addressed to a name. */
+internal fun newChat(entry: Entry): Conversation? {
+    val to = (entry.unsent.fields["to"] as? JsonPrimitive)?.content?.takeIf { it.startsWith("@") } ?: return null
+    return Conversation(
+        entry.conversation, "direct", to.drop(1).lowercase(), head = 0, read = 0, unread = 0, firstSeq = 1,
+        lastSeq = 0, mentions = 0, active = 0, pinned = false, mutedUntil = JsonPrimitive(0), hidden = false,
+    )
+}
 
 /** Only a message can be `last`. The node reports no erasure after the user has left, so such a row has none. */
 internal fun Conversation.showing(x: Message?) = copy(last = x.takeIf { it is ContentMessage && lastSeq == 0L })
@@ -26,6 +36,7 @@ internal fun Conversation.followedBy(record: Message, user: String): Conversatio
     if (record.apart == true || record !is ContentMessage && record !is RevisionMessage) return row
     if (record is ContentMessage) row = row.showing(record)
     if (record.sender == user) {
+        if (record is ContentMessage) row = row.copy(hidden = false)
         return if (record.keepsUnread == true) row else row.copy(read = record.seq, unread = 0, mentions = 0)
     }
     if (record !is ContentMessage || record.seq <= read) return row

@@ -1,6 +1,5 @@
 package parley.chat
 
-import kotlinx.serialization.json.JsonPrimitive
 import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.Message
@@ -45,13 +44,5 @@ internal class ShownList(private val cache: Cache, private val marks: Map<String
             row = row.revisedBy(draft.after(row.last as? ContentMessage ?: break))
         }
         return row
-    }
-
-    private fun newChat(entry: Entry): Conversation? {
-        val to = (entry.unsent.fields["to"] as? JsonPrimitive)?.content?.takeIf { it.startsWith("@") } ?: return null
-        return Conversation(
-            entry.conversation, "direct", to.drop(1).lowercase(), head = 0, read = 0, unread = 0, firstSeq = 1,
-            lastSeq = 0, mentions = 0, active = 0, pinned = false, mutedUntil = JsonPrimitive(0), hidden = false,
-        )
     }
 }
