@@ -101,7 +101,7 @@ export class ChatCore extends Emitter<Events> {
   readonly profiles: Map<string, Profile> = this.#profiles.all;
   /** @internal The names of the profiles that the node has given on this connection. */
   readonly renewed = this.#profiles.renewed;
-  /** @internal Resolves when the chat has the stored list, outbox, profiles and rights. */
+  /** @internal Resolves when the chat has the stored list, outbox, profiles, rights and skew of the clock. */
   declare readonly cacheLoaded: Promise<unknown>;
   /** @internal */
   declare readonly store: FallbackStore;
@@ -145,7 +145,7 @@ export class ChatCore extends Emitter<Events> {
     this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
     this.store.on("ended", error => signal.aborted || void this.end(toProblem(error)));
     this.#revokesLater = !!options.store && !options.store.delete;
-    this.clock = new Clock(this.store, signal, () => this.#conversations.forEach(x => x.expire()));
+    this.clock = new Clock(signal, () => this.#conversations.forEach(x => x.expire()));
     const uploads = new Uploads(this, isFull => {
       tabs.takeLead();
       if (isFull)
@@ -414,7 +414,7 @@ export class ChatCore extends Emitter<Events> {
     const [rows, [identity]] = await Promise.all([this.store.read("list"), this.store.read("identity")]);
     this.#resets ??= identity?.resets ?? 0;
     if (identity?.skew) // A tab that was not there during the login has missed the event.
-      this.clock.setSkew(identity.skew);
+      this.clock.skew = identity.skew;
     identity?.sealed?.forEach(id => this.conversation(id).markSealed());
     for (const row of rows) {
       const conversation = this.conversation(row.conversation);
@@ -466,7 +466,7 @@ export class ChatCore extends Emitter<Events> {
 
   /** Without a login, the device's clock was set. Views may have erased messages before their time then. */
   #onSkew(skew: number): void {
-    this.clock.setSkew(skew);
+    this.clock.skew = skew;
     if (this.state.name === "online")
       this.#conversations.forEach(x => x.reconnected());
   }

@@ -1,37 +1,26 @@
 // The node's clock as one tab has it, with an alarm for the next message that disappears.
 
 import { expiryLookedAtEvery } from "../limits.js";
-import type { Store } from "../store/store.js";
 import type { Timer } from "../util/basics.js";
 
 export class Clock {
-  /** Resolves when the clock has the skew that was stored. */
-  declare readonly loaded: Promise<unknown>;
-  #skew: number | undefined;
+  /** The microseconds by which the node's clock is ahead. */
+  skew = 0;
   #alarm = Infinity;
   #timer: Timer | undefined;
   #closed: AbortSignal;
   #ring: () => void;
 
   /** `ring` erases what is due, and sets the alarm for what remains. */
-  constructor(store: Store, closed: AbortSignal, ring: () => void) {
+  constructor(closed: AbortSignal, ring: () => void) {
     this.#closed = closed;
     this.#ring = ring;
-    this.loaded = store.read("identity").then(([identity]) => this.#skew ??= identity?.skew);
     closed.addEventListener("abort", () => clearTimeout(this.#timer));
   }
 
   /** Microseconds since 1970. */
   now(): number {
-    return Date.now() * 1000 + (this.#skew ?? 0);
-  }
-
-  get skew(): number {
-    return this.#skew ?? 0;
-  }
-
-  setSkew(skew: number): void {
-    this.#skew = skew;
+    return Date.now() * 1000 + this.skew;
   }
 
   /** The earliest of all times holds. */

@@ -6,7 +6,7 @@ import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
-import { eraseExpired, fold, includesUpTo, removeReplaced, type Records } from "../wire/fold.js";
+import { eraseExpired, fold, includesUpTo, removeBefore, removeReplaced, type Records } from "../wire/fold.js";
 import { clientId, expiryOf, isOnlyForThread, namesIn, outdatedBy, targetOf, tombstone } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
 import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Said } from "../wire/types.js";
@@ -181,9 +181,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.#more = this.#from > 1;
     if (last < this.range![1])
       this.#to = this.#complete = last;
-    for (const seq of this.#records.keys())
-      if (seq < this.#from)
-        this.#records.delete(seq);
+    removeBefore(this.#records, this.#from);
     this.#forgetLater();
     this.changed();
   }
@@ -357,7 +355,6 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   async #showCachedEnd(): Promise<void> {
     const cached = await this.#conversation.loadCache();
-    await this.#chat.clock.loaded;
     if (!this.atEnd)
       this.#records.clear();
     this.#to = Infinity;

@@ -9,7 +9,7 @@ import type { Details } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
-import { includesUpTo, removeReplaced } from "../wire/fold.js";
+import { includesUpTo, removeBefore, removeReplaced } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
 import { beginsStay, changesPast, namesIn, outdatedBy, targetOf } from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
@@ -73,7 +73,7 @@ export class Cache {
   /** The records up to `seq` will not come. The cache must have no gap. */
   skip(id: string, seq: number): void {
     this.messages.change(id, (records, pins) => {
-      records.forEach(x => x.seq <= seq && records.delete(x.seq));
+      removeBefore(records, seq + 1);
       if (pins.size)
         this.#readLater(id, [thePins]);
     });
@@ -221,7 +221,7 @@ export class Cache {
           all.set(x.seq, x);
       }
       overtaking.forEach(x => all.set(x.seq, x));
-      records.forEach(x => x.seq < least && records.delete(x.seq));
+      removeBefore(records, least);
     });
   }
 

@@ -4,7 +4,7 @@
 
 import { bytesAfterPruning, maxCachedBytes, maxCachedMessages, recordsPerCompaction } from "../limits.js";
 import { withKey } from "../util/basics.js";
-import { eraseExpired, fold, type Records } from "../wire/fold.js";
+import { eraseExpired, fold, removeBefore, type Records } from "../wire/fold.js";
 import { expiryOf, tombstone } from "../wire/messages.js";
 import type { Gone, Happened, Message } from "../wire/types.js";
 import { cacheTables, clearing, type Identity, type Store } from "./store.js";
@@ -67,7 +67,7 @@ export class MessageCache {
   }
 
   removeBefore(conversation: string, seq: number): void {
-    this.change(conversation, (...tables) => tables.forEach(all => all.forEach(x => x.seq < seq && all.delete(x.seq))));
+    this.change(conversation, (...tables) => tables.forEach(all => removeBefore(all, seq)));
   }
 
   /** Deletes the messages whose time has come. */

@@ -47,6 +47,9 @@ export function fold(records: Records, user: string): Message[] {
   return [...messages.values()];
 }
 
+export const removeBefore = (records: Records, seq: number): void =>
+  records.forEach(x => x.seq < seq && records.delete(x.seq));
+
 /**
  * Removes what a page of history replaces: the messages from `first` to `last` that it could have, and their revisions
  * up to the seq `asOf`.
