@@ -6,6 +6,7 @@ import { deletion } from "./deletion.js";
 import { device } from "./device.js";
 import { growing } from "./growing.js";
 import { identity } from "./identity.js";
+import { lateAnswers } from "./late_answers.js";
 import { life } from "./life.js";
 import { olderNode } from "./older_node.js";
 import { outbox } from "./outbox.js";
@@ -19,5 +20,6 @@ import { windows } from "./windows.js";
 
 export const scenarios: Scenario[] = [
   ...sending, ...sealed, ...receiving, ...restores, ...views, ...policy, ...disappearing, ...growing, ...comingBack,
-  ...device, ...identity, ...cache, ...catchUp, ...deletion, ...olderNode, ...outbox, ...windows, ...life,
+  ...device, ...identity, ...cache, ...catchUp, ...deletion, ...lateAnswers, ...olderNode, ...outbox, ...windows,
+  ...life,
 ];

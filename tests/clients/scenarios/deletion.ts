@@ -11,7 +11,7 @@ import { catchesUp, erases, roomWithPins } from "./cached.js";
 const rows = async (ada: Client) => (await ada.list()).map(x => [x.unread, x.last?.text]);
 
 /** Resolves when the conversation has left ada's list on the node. */
-async function remove({ ada, bob, node }: Stage, conversation: string): Promise<void> {
+export async function remove({ ada, bob, node }: Stage, conversation: string): Promise<void> {
   const backend = await addBackend(node, `backend_${bob.name}`, "rooms");
   await backend("DELETE", `conversations/${conversation}`);
   await becomes(async () =>

@@ -283,6 +283,7 @@ export class Sender {
     return page?.messages[0] ?? {
       ...messageOf({ ...entry, fields }, this.#author), type: member === "send" ? "message" : "revision",
       seq, time, client_id: { device, counter: `${counter}` }, ...expires && { expires },
+      ...page && page.first! > seq && { aside: 1 }, // It was deleted since the first answer, so nothing may show it.
     } as Message;
   }
 

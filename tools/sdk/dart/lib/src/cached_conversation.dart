@@ -145,9 +145,10 @@ class CachedConversation {
     changed();
   }
 
-  /// Retention has deleted the messages before [first].
+  /// Retention or a backend has deleted the messages before [first].
   void trim(int first) {
     _everywhere((x) => x.records.removeWhere((seq, _) => seq < first));
+    extent.answered.removeWhere((x) => x.sent!.seq < first);
     changed();
   }
 

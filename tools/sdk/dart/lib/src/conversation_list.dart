@@ -75,7 +75,10 @@ class ConversationList extends Live {
     if (frame.conversation case final row? when frame.id != null) _takeSettings(row);
     if (frame.message case final x?) _advance(x.conversation, [x], x.seq);
     // The node does not push this device's own records.
-    if (frame.history case final x?) _advance(x.conversation, x.messages, x.head);
+    if (frame.history case final x?) {
+      if ((answered[x.conversation]?.sent?.seq ?? 0) < x.first) answered.remove(x.conversation); // It was deleted.
+      _advance(x.conversation, x.messages, x.head);
+    }
     if (_rows[frame.hidden?.conversation] case final row? when frame.hidden!.seqs.contains(row.last?.seq)) {
       _put(row.showing(null));
     }

@@ -133,9 +133,10 @@ final class CachedConversation {
         changed()
     }
 
-    /// Retention has deleted the messages before `first`.
+    /// Retention or a backend has deleted the messages before `first`.
     func trim(_ first: Int) {
         everywhere { $0.remove { $0.seq < first } }
+        extent.answered.removeAll { $0.sent?.seq ?? 0 < first }
         changed()
     }
 

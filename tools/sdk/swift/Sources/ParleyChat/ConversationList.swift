@@ -62,7 +62,11 @@ final class ConversationList: Live {
         if let row = frame.conversation, frame.id != nil { takeSettings(row) }
         if let x = frame.message { advance(x.conversation, [x], head: x.seq) }
         // The node does not push this device's own records.
-        if let x = frame.history { advance(x.conversation, x.messages, head: x.head) }
+        if let x = frame.history {
+            // The message may have been deleted since the first answer.
+            if answered[x.conversation]?.sent?.seq ?? 0 < x.first { answered[x.conversation] = nil }
+            advance(x.conversation, x.messages, head: x.head)
+        }
         if let x = frame.hidden, let row = all[x.conversation], let last = row.last, x.seqs.contains(last.seq) {
             put(row.showing(nil))
         }

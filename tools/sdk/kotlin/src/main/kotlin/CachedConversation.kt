@@ -143,9 +143,10 @@ internal class CachedConversation(
         changed()
     }
 
-    /** Retention has deleted the messages before [first]. */
+    /** Retention or a backend has deleted the messages before [first]. */
     fun trim(first: Long) {
         everywhere { it.records.headMap(first).clear() }
+        extent.answered.removeAll { (it.sent?.seq ?: 0) < first }
         changed()
     }
 

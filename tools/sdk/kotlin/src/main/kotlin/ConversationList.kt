@@ -71,7 +71,10 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
         if (frame.id == null) frame.conversations?.let(::take) else frame.conversation?.let(::takeSettings)
         frame.message?.let { advance(it.conversation, listOf(it), it.seq) }
         // The node does not push this device's own records.
-        frame.history?.let { advance(it.conversation, it.messages, it.head) }
+        frame.history?.let {
+            if ((answered[it.conversation]?.sent?.seq ?: 0) < it.first) answered -= it.conversation // It was deleted.
+            advance(it.conversation, it.messages, it.head)
+        }
         frame.hidden?.run { rows[conversation]?.takeIf { it.last?.seq in seqs }?.let { put(it.showing(null)) } }
     }
 
