@@ -4,6 +4,7 @@ import { becomes } from "../../../web/test/wait.js";
 import { textsOf } from "../client.js";
 import type { FrameProxy } from "../frame_proxy.js";
 import { write, type Scenario } from "../scenario.js";
+import { comesToRest } from "./cached.js";
 
 const newRequestFields = {
   "> login": ["row_updates", "max_backlog"], "> conversations": ["previews", "current"], "> history": ["folded"],
@@ -55,6 +56,31 @@ export const olderNode: Scenario[] = [{
     await ada.user.http("PUT", `conversations/${to}/read`, { seq });
     await becomes(rows, [[0, "edited"]]);
     assert.deepEqual(await ada.closeAndFind("needle"), []);
+  },
+}, {
+  rule: "V6", claim: "such a node's row that ends in a reaction gets its preview from later history", needs: "cache",
+  async run({ ada, proxy, bob }) {
+    const rows = async () => (await ada.list()).map(x => [x.unread, x.last?.text]);
+    const { conversation: to } = await write(bob, ada, "1");
+    await becomes(rows, [[1, "1"]]);
+    await ada.goOffline();
+    await ada.queue(to, "own");
+    await ada.enqueue("react", { to, seq: 1, reaction: "yes" });
+    downgrade(proxy);
+    await ada.reopen();
+    const [history, list] = [proxy.hold("< history"), proxy.hold("> conversations")];
+    await ada.goOnline();
+    const { link } = await proxy.seen("< sent", 2);
+    list.release();
+    await proxy.seen("< conversations", 1, x => x.link === link && x.value.conversations[0]?.last?.type === "revision");
+    await ada.roundTrip();
+    history.release();
+    await becomes(() => ada.call("outbox", {}), { waiting: 0 });
+    await ada.sees(to, x => [textsOf(x), x.messages[0]?.reactions], [["1", "own"], { yes: 1 }]);
+    await comesToRest(ada);
+    await becomes(rows, [[0, "own"]]);
+    await ada.reopenOffline();
+    await becomes(rows, [[0, "own"]]);
   },
 }, {
   rule: "V6", claim: "a row that the device lacks, or that has a gap, is read again", needs: "cache",

@@ -138,6 +138,7 @@ class Cache extends Live {
     // An account may have been erased.
     if (row.revised == true) people.doubt(x.id, x.tail.records.values, [?known?.partner]);
     x.receiveRow(row, hasNewStay: known != null && row.firstSeq > max(known.firstSeq, row.keptFrom ?? 0));
+    list.takePreview(x);
   }
 
   void remove(String id) {
@@ -186,7 +187,11 @@ class Cache extends Live {
 
   CachedConversation _add(String id, Extent extent) =>
       _all[id] = CachedConversation(id, extent, session, rows, _outbox, (x) {
-        if (_all[id] == x) _unsaved.add(x); // An answer may come after the removal.
+        // An answer may come after the removal.
+        if (_all[id] == x) {
+          _unsaved.add(x);
+          list.takePreview(x);
+        }
         session.changed.fire();
       });
 

@@ -1,4 +1,5 @@
 import 'cache.dart';
+import 'cached_conversation.dart';
 import 'entry.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart';
@@ -52,6 +53,15 @@ class ConversationList extends Live {
       _put(row.copy({'head': sent.seq - 1, 'active': sent.time}).showing(entry.draft(session.me)));
       doubt();
     }
+  }
+
+  /// A node that lacks `exact_list` names only the last record, so the cache supplies the message before it.
+  void takePreview(CachedConversation x) {
+    final row = _rows[x.id];
+    if (row == null || session.online == null || session.isExact || x.reader.isBehind || x.reader.isStale) return;
+    final last = x.tail.shown().whereType<ContentMessage>().lastOrNull;
+    if (last == null || last.seq < row.firstSeq || last.seq >= row.head || x.tail.head < row.head) return;
+    if (last.seq > (row.last?.seq ?? 0)) _put(row.showing(last));
   }
 
   void expire() {

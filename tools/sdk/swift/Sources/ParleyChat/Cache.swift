@@ -107,6 +107,7 @@ final class Cache: Live {
             people.doubt(x.id, x.tail.records, [known?.partner].compactMap { $0 })
         }
         x.receive(row, hasNewStay: row.firstSeq > max((known ?? row).firstSeq, row.keptFrom ?? 0))
+        list.takePreview(x)
     }
 
     func remove(_ id: String) {
@@ -155,6 +156,7 @@ final class Cache: Live {
         let x = CachedConversation(id, extent, session, rows, outbox) { [weak self] x in
             guard let self, all[id] === x else { return }  // A request may outlast the removal.
             unsaved[id] = x
+            list.takePreview(x)
             self.session.changed.fire()
         }
         all[id] = x

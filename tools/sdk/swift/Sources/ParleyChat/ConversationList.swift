@@ -45,6 +45,15 @@ final class ConversationList: Live {
         doubt()
     }
 
+    /// A node that lacks `exact_list` names only the last record, so the cache supplies the message before it.
+    func takePreview(_ x: CachedConversation) {
+        guard let row = all[x.id], session.online != nil, !session.isExact, !x.reader.isBehind, !x.reader.isStale,
+            let last = x.tail.shown().last(where: { $0.content != nil })
+        else { return }
+        if last.seq < row.firstSeq || last.seq >= row.head || x.tail.head < row.head { return }
+        if last.seq > row.last?.seq ?? 0 { put(row.showing(last)) }
+    }
+
     func expire() {
         answered = answered.filter { !session.hasPassed($1.sent?.expires) }
         for row in all.values where session.hasPassed(row.last?.expiry) {

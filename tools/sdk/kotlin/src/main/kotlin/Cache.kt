@@ -120,6 +120,7 @@ internal class Cache(
             people.doubt(x.id, x.tail.records.values.toList(), listOfNotNull(known?.partner))
         }
         x.receiveRow(row, hasNewStay = known != null && row.firstSeq > maxOf(known.firstSeq, row.keptFrom ?: 0))
+        list.takePreview(x)
     }
 
     fun remove(id: String) {
@@ -166,7 +167,10 @@ internal class Cache(
 
     private fun make(id: String, extent: Extent): CachedConversation =
         CachedConversation(id, extent, session, rows, outbox) {
-            if (all[id] === it) unsaved += it // An answer may come after the removal.
+            if (all[id] === it) { // An answer may come after the removal.
+                unsaved += it
+                list.takePreview(it)
+            }
             session.changed.fire()
         }
 

@@ -52,6 +52,15 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
         doubt()
     }
 
+    /** A node that lacks `exact_list` names only the last record, so the cache supplies the message before it. */
+    fun takePreview(x: CachedConversation) {
+        val row = rows[x.id] ?: return
+        if (session.online == null || session.isExact || x.reader.isBehind || x.reader.isStale) return
+        val last = x.tail.shown().lastOrNull { it is ContentMessage } ?: return
+        if (last.seq < row.firstSeq || last.seq >= row.head || x.tail.head < row.head) return
+        if (last.seq > (row.last?.seq ?: 0)) put(row.showing(last))
+    }
+
     fun expire() {
         answered.values.removeAll { session.hasPassed(it.sent?.expires) }
         for (row in rows.values.filter { session.hasPassed(it.last?.expiry) }) {
