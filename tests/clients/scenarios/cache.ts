@@ -98,7 +98,6 @@ export const cache: Scenario[] = [{
   },
 }, {
   rule: "K1", claim: "the list keeps a new chat whose row has not arrived", needs: "cache",
-  only: ["Kotlin", "Dart", "Swift"], // JavaScript stores no row before the chat's announcement.
   async run(stage) {
     await catchesUp(stage, () => stage.ada.reopen());
     await listsOwnMessageWithoutRow(stage);

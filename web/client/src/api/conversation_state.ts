@@ -1,7 +1,7 @@
 // What a tab has of one conversation: its row of the list, its views, receipts and permissions.
 
 import { inSendingOrder } from "../device/outgoing.js";
-import { messageOf } from "../device/sender.js";
+import { emptyChat, messageOf } from "../device/sender.js";
 import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import { bySeq, lastMessages } from "../store/message_cache.js";
 import type { Entry } from "../store/store.js";
@@ -84,10 +84,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** Its row of the list, once that is known. A direct chat has an empty one while its first message waits. */
   get info(): ConversationInfo | undefined {
-    return this.row ?? (this.peer && this.#waiting ? {
-      conversation: this.id, kind: "direct", title: this.peer, head: 0, read: 0, unread: 0, first_seq: 1, last_seq: 0,
-      mentions: 0, active: 0, pinned: false, muted_until: 0, hidden: false,
-    } : undefined);
+    return this.row ?? (this.peer && this.#waiting ? emptyChat(this.id, this.peer) : undefined);
   }
 
   /** The message that a list shows: the newest one of the outbox, whose `seq` is 0, or `last` with waiting edits. */

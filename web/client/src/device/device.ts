@@ -24,7 +24,7 @@ import { ReadMarks } from "./read_marks.js";
 import { Receiver } from "./receiver.js";
 import { revoke } from "./revoke.js";
 import { SealedConversations } from "./sealed_conversations.js";
-import { Sender } from "./sender.js";
+import { emptyChat, Sender } from "./sender.js";
 import { Session } from "./session.js";
 import type { State } from "./state.js";
 
@@ -80,7 +80,8 @@ export class Device {
         emit("keys", reopen);
       },
     });
-    this.sender = new Sender(session, store, writer, sealed, options, emit, upload, message => this.#onStored(message));
+    this.sender = new Sender(session, store, writer, sealed, options, emit, upload,
+      (message, peer) => this.#onStored(message, peer));
     this.#receiver = new Receiver(session, writer, sealed, cursors, {
       deliver: (message, previous) => this.#deliver(message, previous),
       skipped: (id, seq) => {
@@ -287,11 +288,14 @@ export class Device {
   }
 
   /** Messages of live rooms have no seq. Nor has a recall outside the user's stay. A vote's event is pushed. */
-  #onStored(message: Message): void {
-    if (message.seq && !message.aside)
+  #onStored(message: Message, peer?: string): void {
+    if (message.seq && !message.aside) {
+      if (peer && !this.#list.rows.has(message.conversation)) // The program may end before the node announces the chat.
+        this.#list.announce(emptyChat(message.conversation, peer), true);
       this.#receiver.add(message);
-    else if (message.type === "revision")
+    } else if (message.type === "revision") {
       this.#erase(message.conversation, [message.target], "recalled");
+    }
   }
 
   #erase(conversation: string, seqs: number[], why: Gone["why"]): void {

@@ -13,7 +13,7 @@ import type { Answers } from "../wire/json.js";
 import { filesOf, lastingOf, pick, referencesOf, storedOf, tallyEvent } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import { notEncrypted, plainField } from "../wire/protection.js";
-import type { HistoryPage, Message } from "../wire/types.js";
+import type { ConversationInfo, HistoryPage, Message } from "../wire/types.js";
 import type { Emit, Options, Phase, Upload } from "./contract.js";
 import { findSent } from "./find_sent.js";
 import { inSendingOrder, Outgoing } from "./outgoing.js";
@@ -22,9 +22,17 @@ import type { Session } from "./session.js";
 
 export type Author = Pick<Message, "sender" | "sender_id">;
 
+type OnStored = (message: Message, peer?: string) => void;
+
 /** The message that an entry of `send` becomes. Only the node has its ordinal. */
 export const messageOf = ({ fields, conversation, time }: Entry, author: Author): Message =>
   ({ ...fields, ...author, type: "message", conversation, time, seq: 0, ordinal: 0 });
+
+/** The row of a direct chat until the node has stated it. */
+export const emptyChat = (conversation: string, title: string): ConversationInfo => ({
+  conversation, kind: "direct", title, head: 0, read: 0, unread: 0, first_seq: 1, last_seq: 0, mentions: 0, active: 0,
+  pinned: false, muted_until: 0, hidden: false,
+});
 
 /** Whether the entry refers to a message. After a restore, another message may have that seq. */
 const namesSeq = ({ fields }: Entry) => fields.target || fields.reply_to || fields.thread;
@@ -46,7 +54,7 @@ export class Sender {
   #seals: boolean;
   #author: Author;
   #emit: Emit;
-  #onStored: (message: Message) => void;
+  #onStored: OnStored;
   #queues = new Map<string, Outgoing>();
   /** Keys of the entries that were taken from the store, until their outcome is saved. */
   #taken = new Set<string>();
@@ -60,7 +68,7 @@ export class Sender {
   #closed = false;
 
   constructor(session: Session, store: Store, writer: Writer, sealed: SealedConversations, options: Options, emit: Emit,
-    upload: Upload, onStored: (message: Message) => void) {
+    upload: Upload, onStored: OnStored) {
     this.#upload = upload;
     this.#session = session;
     this.#store = store;
@@ -309,7 +317,7 @@ export class Sender {
       const { slot = 0 } = this.#session.identity;
       this.#session.update({ slot: (slot + 1) % keptResults });
       void this.#writer.write(["results", `${slot}`, [key, storedOf(message)]]);
-      this.#onStored(message);
+      this.#onStored(message, entry.peer);
     }
     if (entry.refused) { // It stays for its author.
       this.#save(entry);
