@@ -33,7 +33,8 @@ async function keepsWhatOvertakesPage({ ada, bob }: Stage, client: Client): Prom
   await bob.http("POST", `conversations/${to}/messages`, { text: "poll", poll });
   await ada.gets("liked", "to edit", "needle", "poll");
   await comesToRest(ada);
-  const pages = client.proxy.hold("< history");
+  // A new device also reads other pages. Held, they would use up its credit (S6), and a ping would wait.
+  const pages = client.proxy.hold("< history", x => client === ada || x.messages[0]?.seq === 1);
   if (client !== ada)
     await client.open();
   await client.online();
