@@ -2,13 +2,64 @@ import assert from "node:assert/strict";
 
 import { becomes, until } from "../../../web/test/wait.js";
 import { addressOf, allStored, textsOf, type Client } from "../client.js";
+import type { Frame } from "../frame_proxy.js";
 import type { Window } from "../protocol.js";
-import { expire, numbered, write, type Scenario } from "../scenario.js";
-import { catchesUp, roomWithPins } from "./cached.js";
+import { expire, numbered, write, type Scenario, type Stage } from "../scenario.js";
+import { catchesUp, comesToRest, roomWithPins } from "./cached.js";
 
 const lastTexts = async (ada: Client) => (await ada.list()).map(x => x.last?.text || undefined);
 const poll = { options: ["a", "b"] };
 const lastName = ({ messages }: Window) => messages.at(-1)?.name;
+const seesRecall = ({ proxy }: Client) =>
+  proxy.seen("< message", 1, x => x.value.type === "revision" && x.value.change === "recall");
+
+/** ada writes to bob, and gets no row from the node. Her list has the chat, also after a start without a network. */
+async function listsOwnMessageWithoutRow({ ada, proxy, bob }: Stage): Promise<void> {
+  proxy.hold("< conversation");
+  proxy.hold("< conversations");
+  const { conversation } = await ada.send(bob, "own");
+  await ada.sees(conversation, x => textsOf(x).at(-1), "own");
+  await comesToRest(ada);
+  const { conversations } = await ada.user.http<{ conversations: { conversation: string }[] }>("GET", "conversations");
+  assert.deepEqual(conversations.map(x => x.conversation), [conversation]);
+  await ada.reopenOffline();
+  await becomes(async () => (await ada.list()).map(x => [x.conversation, x.title, x.last?.text]),
+    [[conversation, bob.name, "own"]]);
+}
+
+/** The node reads a page for the client's view. Reactions, a vote, an edit and a recall arrive before that page. */
+async function keepsWhatOvertakesPage({ ada, bob }: Stage, client: Client): Promise<void> {
+  const { conversation: to } = await write(bob, ada, "liked", "to edit", "needle");
+  await bob.http("POST", `conversations/${to}/messages`, { text: "poll", poll });
+  await ada.gets("liked", "to edit", "needle", "poll");
+  await comesToRest(ada);
+  // A new device also reads other pages. Held, they would use up its credit (S6), and a ping would wait.
+  const pages = client.proxy.hold("< history", x => client === ada || x.messages[0]?.seq === 1);
+  if (client !== ada)
+    await client.open();
+  await client.online();
+  const opened = client.call("window", { to });
+  await pages.count(1);
+  await comesToRest(client);
+  const messages = `conversations/${to}/messages`;
+  await bob.http("PUT", `${messages}/1/reactions?reaction=yes`);
+  await ada.user.http("PUT", `${messages}/1/reactions?reaction=yes`);
+  await bob.http("PUT", `${messages}/4/vote`, { options: [1] });
+  await bob.http("PATCH", `${messages}/2`, { text: "edited" });
+  await bob.http("DELETE", `${messages}/3`);
+  await seesRecall(client);
+  await comesToRest(client);
+  pages.release();
+  await opened;
+  const seesChanges = () => client.sees(to,
+    x => [textsOf(x), x.messages[0]?.reactions, x.messages[0]?.reacted, x.messages.at(-1)?.tally?.counts],
+    [["liked", "edited", "poll"], { yes: 2 }, ["yes"], [0, 1]]);
+  await seesChanges();
+  await comesToRest(client);
+  await client.reopenOffline();
+  await seesChanges();
+  assert.deepEqual(await client.closeAndFind("needle"), []);
+}
 
 export const cache: Scenario[] = [{
   rule: "K1", claim: "a start on a dead network shows list, messages, pins, names, receipts and permissions",
@@ -47,6 +98,22 @@ export const cache: Scenario[] = [{
     await becomes(() => lastTexts(phone), ["older than the device"]);
   },
 }, {
+  rule: "K1", claim: "the list keeps a new chat whose row has not arrived", needs: "cache",
+  async run(stage) {
+    await catchesUp(stage, () => stage.ada.reopen());
+    await listsOwnMessageWithoutRow(stage);
+  },
+}, {
+  rule: "K1", claim: "the list keeps a hidden chat that the user has written to", needs: "cache",
+  async run(stage) {
+    const { ada, bob } = stage;
+    const { conversation } = await write(bob, ada, "theirs");
+    await becomes(() => lastTexts(ada), ["theirs"]);
+    await ada.user.http("PATCH", `conversations/${conversation}`, { hidden: true });
+    await becomes(() => lastTexts(ada), []);
+    await listsOwnMessageWithoutRow(stage);
+  },
+}, {
   rule: "K2", claim: "the cache has the end of a long conversation, and not its beginning", needs: "cache",
   async run({ ada, bob }) {
     const { conversation: to } = await write(bob, ada, ...numbered(1, 230));
@@ -57,6 +124,12 @@ export const cache: Scenario[] = [{
       await ada.call("move", { to, where: "older" });
     await ada.shows(to, ...numbered(31, 230));
   },
+}, {
+  rule: "K2", claim: "a late page undoes no change of a cached message", needs: "cache",
+  run: stage => keepsWhatOvertakesPage(stage, stage.ada),
+}, {
+  rule: "K2", claim: "a new device caches a late page with the changes that have overtaken it", needs: "cache",
+  run: async stage => keepsWhatOvertakesPage(stage, await stage.another()),
 }, {
   rule: "K2", claim: "reactions take no place in the cache", needs: "cache",
   async run({ ada, proxy, bob }) {
@@ -77,6 +150,31 @@ export const cache: Scenario[] = [{
     await bob.http("DELETE", needle);
     await ada.sees(room, x => [textsOf(x), x.pins], [["stays"], ["stays"]]);
     assert.deepEqual(await ada.closeAndFind("stays", "needle"), ["stays"]);
+  },
+}, {
+  rule: "K4", claim: "a late page of pins brings no recalled message into the cache", needs: "cache",
+  async run(stage) {
+    const { room, needle } = await roomWithPins(stage);
+    await write(stage.bob, room, ...numbered(1, 60)); // A new device has the pinned messages only as pins.
+    const phone = await stage.another();
+    const late: Frame[] = [];
+    phone.proxy.intercept("< history", page => {
+      const request = phone.proxy.frames("> history").find(x => x.link === page.link && x.id === page.id);
+      return !!request?.value.pinned && late.push(page) > 0;
+    });
+    await phone.open();
+    await phone.sees(room, x => textsOf(x).at(-1), "60");
+    await until(() => late[0]);
+    await comesToRest(phone);
+    const stale = [...late];
+    await stage.bob.http("DELETE", needle);
+    await seesRecall(phone);
+    await comesToRest(phone);
+    stale.forEach(page => page.pass()); // No later page corrects them.
+    await comesToRest(phone);
+    await phone.reopenOffline();
+    await phone.sees(room, x => x.pins, ["stays"]);
+    assert.deepEqual(await phone.closeAndFind("stays", "needle"), ["stays"]);
   },
 }, {
   rule: "K4", claim: "a cached message disappears without a network", needs: "cache",

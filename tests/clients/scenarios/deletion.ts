@@ -11,7 +11,7 @@ import { catchesUp, erases, roomWithPins } from "./cached.js";
 const rows = async (ada: Client) => (await ada.list()).map(x => [x.unread, x.last?.text]);
 
 /** Resolves when the conversation has left ada's list on the node. */
-async function remove({ ada, bob, node }: Stage, conversation: string): Promise<void> {
+export async function remove({ ada, bob, node }: Stage, conversation: string): Promise<void> {
   const backend = await addBackend(node, `backend_${bob.name}`, "rooms");
   await backend("DELETE", `conversations/${conversation}`);
   await becomes(async () =>
@@ -124,6 +124,20 @@ export const deletion: Scenario[] = [{
     await remove(stage, chat);
     await write(bob, ada, "again");
     await erases(stage, "needle");
+  },
+}, {
+  rule: "K3", claim: "a new chat that was deleted before its row arrived leaves the list and the disk", needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await catchesUp(stage, () => ada.reopen());
+    const held = proxy.hold("< conversations");
+    const { conversation } = await ada.send(bob, "needle");
+    await ada.reopenOffline();
+    held.drop();
+    await remove(stage, conversation);
+    await catchesUp(stage, () => ada.goOnline());
+    await becomes(() => ada.list(), []);
+    assert.deepEqual(await ada.closeAndFind("needle"), []);
   },
 }, {
   rule: "K3", claim: "a message that waited during the deletion of its direct chat begins it again", needs: "cache",

@@ -9,9 +9,9 @@ import type { Details } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
-import { includesUpTo, removeReplaced } from "../wire/fold.js";
+import { includesUpTo, removeBefore, removeReplaced } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
-import { beginsStay, changesPast, namesIn, outdatedBy } from "../wire/messages.js";
+import { beginsStay, changesPast, namesIn, outdatedBy, targetOf } from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
 import type {
   ConversationInfo, Fields, Gone, Happened, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo,
@@ -73,7 +73,7 @@ export class Cache {
   /** The records up to `seq` will not come. The cache must have no gap. */
   skip(id: string, seq: number): void {
     this.messages.change(id, (records, pins) => {
-      records.forEach(x => x.seq <= seq && records.delete(x.seq));
+      removeBefore(records, seq + 1);
       if (pins.size)
         this.#readLater(id, [thePins]);
     });
@@ -101,7 +101,7 @@ export class Cache {
   /** Takes the final refusal of a request. A confined user gets some profiles only with pages. */
   refused(member: string, { name, room, which }: Fields, code: ErrorCode): void {
     if (member === "profile" && code === "unknown_user")
-      this.people.doubtful([normalize(name as string)]).forEach(x => this.people.forget(x));
+      this.people.doubt(normalize(name as string));
     if (member === "members" && code === "forbidden" && !which)
       this.#change(room as string, details => details && { ...details, page: undefined });
   }
@@ -121,7 +121,7 @@ export class Cache {
   setRow(id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined): void {
     void this.#writer.write(["list", id, row]);
     if (before?.kind === "direct" && before.title !== row?.title) // The account is gone.
-      this.people.doubtful([before.title]).forEach(name => this.people.forget(name));
+      this.people.doubt(before.title);
     const from = !row || row.last_seq ? Infinity : Math.max(row.first_seq, row.kept_from ?? 0);
     if (from === Infinity || (before && from > (this.#keptFrom.get(id) ?? 1)))
       this.messages.removeBefore(id, from);
@@ -186,7 +186,7 @@ export class Cache {
       await allPins(history);
     await this.messages.settled;
     // The pages have renewed the profiles of all whom they name. The others may have been erased.
-    this.people.doubtful([...messages, ...pins].flatMap(namesIn)).forEach(name => this.people.forget(name));
+    [...messages, ...pins].flatMap(namesIn).forEach(name => this.people.doubt(name));
   }
 
   /**
@@ -203,6 +203,8 @@ export class Cache {
     const least = Math.max(row?.first_seq ?? 0, messages.filter(x => beginsStay(x, user)).at(-1)?.seq ?? 0);
     const first = (back && more && messages[0]?.seq) || from;
     const last = ((pinned ? back || !more : back && to) ? to || head : messages.at(-1)?.seq) ?? to ?? 0;
+    // The page may lack these, and the cache may have folded them into the messages that the page replaces.
+    const overtaking = this.#list.recentAfter(id, asOf).filter(targetOf);
     this.messages.change(id, (records, pins) => {
       const all = pinned ? pins : records;
       const before = new Map(records);
@@ -218,7 +220,8 @@ export class Cache {
         else if (known || (adds && (pinned || !this.#receiver.isComing(x))))
           all.set(x.seq, x);
       }
-      records.forEach(x => x.seq < least && records.delete(x.seq));
+      overtaking.forEach(x => all.set(x.seq, x));
+      removeBefore(records, least);
     });
   }
 

@@ -1,4 +1,5 @@
 import 'cache.dart';
+import 'cached_conversation.dart';
 import 'entry.dart';
 import 'generated/limits.dart';
 import 'generated/models.dart';
@@ -42,9 +43,25 @@ class ConversationList extends Live {
 
   void doubt() => _changes.raise();
 
-  void receiveAnswered(Entry entry, int seq) {
-    if (entry.unsent.request == 'send' && seq > (_rows[entry.conversation]?.head ?? 0))
-      answered[entry.conversation] = entry;
+  /// A new direct chat gets a provisional row, because the chat may close before the node's row arrives.
+  void receiveAnswered(Entry entry, Sent sent) {
+    final known = _rows[entry.conversation];
+    if (entry.unsent.request != 'send' || sent.seq <= (known?.head ?? 0)) return;
+    answered[entry.conversation] = entry;
+    if (known != null || sent.repeated == true) return; // The chat may have been deleted since the first answer.
+    if (newChat(entry) case final row?) {
+      _put(row.copy({'head': sent.seq - 1, 'active': sent.time}).showing(entry.draft(session.me)));
+      doubt();
+    }
+  }
+
+  /// A node that lacks `exact_list` names only the last record, so the cache supplies the message before it.
+  void takePreview(CachedConversation x) {
+    final row = _rows[x.id];
+    if (row == null || session.online == null || session.isExact || x.reader.isBehind || x.reader.isStale) return;
+    final last = x.tail.shown().whereType<ContentMessage>().lastOrNull;
+    if (last == null || last.seq < row.firstSeq || last.seq >= row.head || x.tail.head < row.head) return;
+    if (last.seq > (row.last?.seq ?? 0)) _put(row.showing(last));
   }
 
   void expire() {
@@ -68,7 +85,10 @@ class ConversationList extends Live {
     if (frame.conversation case final row? when frame.id != null) _takeSettings(row);
     if (frame.message case final x?) _advance(x.conversation, [x], x.seq);
     // The node does not push this device's own records.
-    if (frame.history case final x?) _advance(x.conversation, x.messages, x.head);
+    if (frame.history case final x?) {
+      if ((answered[x.conversation]?.sent?.seq ?? 0) < x.first) answered.remove(x.conversation); // It was deleted.
+      _advance(x.conversation, x.messages, x.head);
+    }
     if (_rows[frame.hidden?.conversation] case final row? when frame.hidden!.seqs.contains(row.last?.seq)) {
       _put(row.showing(null));
     }

@@ -34,9 +34,24 @@ final class ConversationList: Live {
 
     func doubt() { changes.raise() }
 
-    func receiveAnswered(_ entry: Entry, _ seq: Int) {
-        let id = entry.conversation
-        if entry.unsent.request == "send" && seq > all[id]?.head ?? 0 { answered[id] = entry }
+    /// A new direct chat gets a provisional row, because the chat may close before the node's row arrives.
+    func receiveAnswered(_ entry: Entry, _ sent: Sent) {
+        let known = all[entry.conversation]
+        guard entry.unsent.request == "send", sent.seq > known?.head ?? 0 else { return }
+        answered[entry.conversation] = entry
+        if known != nil || sent.repeated == true { return }  // The chat may have been deleted since the first answer.
+        guard let row = Conversation.newChat(entry) else { return }
+        put(row.with(["head": sent.seq - 1, "active": sent.time]).showing(entry.draft(session.me.user, session.ownId)))
+        doubt()
+    }
+
+    /// A node that lacks `exact_list` names only the last record, so the cache supplies the message before it.
+    func takePreview(_ x: CachedConversation) {
+        guard let row = all[x.id], session.online != nil, !session.isExact, !x.reader.isBehind, !x.reader.isStale,
+            let last = x.tail.shown().last(where: { $0.content != nil })
+        else { return }
+        if last.seq < row.firstSeq || last.seq >= row.head || x.tail.head < row.head { return }
+        if last.seq > row.last?.seq ?? 0 { put(row.showing(last)) }
     }
 
     func expire() {
@@ -56,7 +71,11 @@ final class ConversationList: Live {
         if let row = frame.conversation, frame.id != nil { takeSettings(row) }
         if let x = frame.message { advance(x.conversation, [x], head: x.seq) }
         // The node does not push this device's own records.
-        if let x = frame.history { advance(x.conversation, x.messages, head: x.head) }
+        if let x = frame.history {
+            // The message may have been deleted since the first answer.
+            if answered[x.conversation]?.sent?.seq ?? 0 < x.first { answered[x.conversation] = nil }
+            advance(x.conversation, x.messages, head: x.head)
+        }
         if let x = frame.hidden, let row = all[x.conversation], let last = row.last, x.seqs.contains(last.seq) {
             put(row.showing(nil))
         }

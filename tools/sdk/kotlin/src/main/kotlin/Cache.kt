@@ -94,7 +94,7 @@ internal class Cache(
     }
 
     fun receiveAnswered(entry: Entry, sent: Sent) {
-        list.receiveAnswered(entry, sent.seq)
+        list.receiveAnswered(entry, sent)
         of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 
@@ -120,6 +120,7 @@ internal class Cache(
             people.doubt(x.id, x.tail.records.values.toList(), listOfNotNull(known?.partner))
         }
         x.receiveRow(row, hasNewStay = known != null && row.firstSeq > maxOf(known.firstSeq, row.keptFrom ?: 0))
+        list.takePreview(x)
     }
 
     fun remove(id: String) {
@@ -166,7 +167,10 @@ internal class Cache(
 
     private fun make(id: String, extent: Extent): CachedConversation =
         CachedConversation(id, extent, session, rows, outbox) {
-            if (all[id] === it) unsaved += it // An answer may come after the removal.
+            if (all[id] === it) { // An answer may come after the removal.
+                unsaved += it
+                list.takePreview(it)
+            }
             session.changed.fire()
         }
 

@@ -6,6 +6,7 @@ import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.Message
+import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 
 /**
@@ -40,9 +41,24 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
 
     fun doubt() = changes.raise()
 
-    fun receiveAnswered(entry: Entry, seq: Long) {
-        val id = entry.conversation
-        if (entry.unsent.request == "send" && seq > (rows[id]?.head ?: 0)) answered[id] = entry
+    /** A new direct chat gets a provisional row, because the chat may close before the node's row arrives. */
+    fun receiveAnswered(entry: Entry, sent: Sent) {
+        val known = rows[entry.conversation]
+        if (entry.unsent.request != "send" || sent.seq <= (known?.head ?: 0)) return
+        answered[entry.conversation] = entry
+        if (known != null || sent.repeated == true) return // The chat may have been deleted since the first answer.
+        val row = newChat(entry) ?: return
+        put(row.copy(head = sent.seq - 1, active = sent.time).showing(entry.draft(session.me.user)))
+        doubt()
+    }
+
+    /** A node that lacks `exact_list` names only the last record, so the cache supplies the message before it. */
+    fun takePreview(x: CachedConversation) {
+        val row = rows[x.id] ?: return
+        if (session.online == null || session.isExact || x.reader.isBehind || x.reader.isStale) return
+        val last = x.tail.shown().lastOrNull { it is ContentMessage } ?: return
+        if (last.seq < row.firstSeq || last.seq >= row.head || x.tail.head < row.head) return
+        if (last.seq > (row.last?.seq ?: 0)) put(row.showing(last))
     }
 
     fun expire() {
@@ -64,7 +80,10 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
         if (frame.id == null) frame.conversations?.let(::take) else frame.conversation?.let(::takeSettings)
         frame.message?.let { advance(it.conversation, listOf(it), it.seq) }
         // The node does not push this device's own records.
-        frame.history?.let { advance(it.conversation, it.messages, it.head) }
+        frame.history?.let {
+            if ((answered[it.conversation]?.sent?.seq ?: 0) < it.first) answered -= it.conversation // It was deleted.
+            advance(it.conversation, it.messages, it.head)
+        }
         frame.hidden?.run { rows[conversation]?.takeIf { it.last?.seq in seqs }?.let { put(it.showing(null)) } }
     }
 
