@@ -42,6 +42,7 @@ std::optional<std::string> deflate_blocks(std::string_view text) {
   std::string result(text.size(), '\0');
   auto stream = std::make_unique_for_overwrite<isal_zstream>();
   isal_deflate_stateless_init(stream.get());
+  stream->hist_bits = ISAL_DEF_MAX_HIST_BITS; // ISA-L 2.30 leaves it uninitialized.
   stream->level = 1;
   stream->flush = FULL_FLUSH;
   stream->next_in = octets_of(text);
