@@ -92,7 +92,11 @@ func awaitApp<T: Sendable>(_ work: @escaping @Sendable () async throws -> T) asy
     let task = Task {
         do { outcome.succeed(try await work()) } catch { outcome.fail(error) }
     }
-    defer { task.cancel() }
+    #if canImport(FoundationNetworking)
+        _ = task  // On Linux, cancelling a task that awaits URLSession can deadlock.
+    #else
+        defer { task.cancel() }
+    #endif
     return try await outcome.value()
 }
 
