@@ -125,7 +125,9 @@ void recovery_world::take_over(bool has_all_keys, bool is_reliable) {
 
 void recovery_world::found(takeover_attempt& attempt, size_t number, const process_ptr& founder) {
   auto target = bucket.open(founder, attempt.keys);
-  auto ask_peers = [&attempt] {
+  auto is_late = false;
+  auto ask_peers = [&attempt, &is_late] {
+    is_late = attempt.moment != 0;
     return incarnation{.parent = attempt.parent, .restored_from = attempt.moment};
   };
   restore_job job{
@@ -153,13 +155,14 @@ void recovery_world::found(takeover_attempt& attempt, size_t number, const proce
   if (!attempt.wish.names_time() && attempt.moment == 0)
     expect_live_state(data, owed, "a takeover");
   // Founders that have found different timelines, or no shipping, do not vote with each other. If
-  // their moments or their parents differ, they refuse each other.
+  // their moments or their parents differ, they refuse each other. A late one must choose the
+  // parent of the others.
   auto meeting = std::pair{job.source().live, job.note().last_timeline};
   if (job.has_fenced())
     expect(attempt.agreed.try_emplace(meeting, moment).first->second == moment,
            "founders disagree on their restore point");
   auto parent = job.source().manifest.incarnation.id;
-  if (attempt.data && (moment != attempt.moment || parent != attempt.parent))
+  if (attempt.data && (moment != attempt.moment || (parent != attempt.parent && !is_late)))
     return;
   expect(attempt.data.value_or(data) == data, "founders have different data");
   attempt.data = data;
