@@ -5,6 +5,8 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <fstream>
+
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -29,9 +31,15 @@ struct small_disk {
     auto fd = ::open((path / "ballast").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     auto room = std::filesystem::space(path).available;
     auto taken = ::lseek(fd, 0, SEEK_END);
-    BOOST_REQUIRE(
-      (room == leave || ::posix_fallocate(fd, taken, static_cast<off_t>(room - leave)) == 0));
+    BOOST_REQUIRE(::posix_fallocate(fd, taken, static_cast<off_t>(room - leave)) == 0);
     ::close(fd);
+  }
+
+  /// Takes all room, even while a node writes or frees some.
+  void fill_completely() {
+    std::ofstream ballast{path / "ballast", std::ios::app};
+    for (std::string page(4096, 'x'); ballast << page << std::flush;)
+      continue;
   }
 
   void empty() {

@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(backups_and_compactions_report_a_full_disk_and_work_again_a
   BOOST_TEST(node.log().find("backup-not-noted") == std::string::npos);
 
   wait_until("a compaction finds no room", [&] { // The first ones free the log's files.
-    disk.fill(0);
+    disk.fill_completely();
     return static_cast<bool>(refused(ctl(node, {"compact", "--wait"}), "compaction has failed"));
   });
 
