@@ -1,4 +1,4 @@
-"""Measures a node that believes it has many cores, while it runs on one."""
+"""Measures a node that sees many cores, but runs on one."""
 import pathlib
 import re
 import subprocess
