@@ -13,6 +13,7 @@ export interface Observation {
   text?: string;
   /** A user's name. */
   sender?: string;
+  /** Of `counted`, and of `reads` from a read mark. */
   head?: number;
   unread?: number;
 }
@@ -91,7 +92,8 @@ export class Bot {
   }
 
   read(conversation: string): void {
-    this.report({ what: "reads", conversation, seq: this.chat.conversation(conversation).info?.head });
+    const head = this.chat.conversation(conversation).info?.head;
+    this.report({ what: "reads", conversation, seq: head, head });
     if (this.chat.conversation(conversation).info)
       void this.chat.conversation(conversation).read();
   }
