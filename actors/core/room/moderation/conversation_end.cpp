@@ -22,15 +22,15 @@ constexpr size_t other_results = 2;
 
 /// Returns the name of the deletion's result, or 0. It differs from that of a send with the same
 /// key.
-uint64_t result_name(const waiting_request& x, const wire::delete_conversation& body) {
+uint64_t result_name(const origin& from, const wire::delete_conversation& body) {
   constexpr uint64_t of_deletions = 0x9e37'79b9'7f4a'7c15; // DO NOT CHANGE: names are stored.
-  return x.from->quiet && body.counter != 0 ? body.counter ^ of_deletions : 0;
+  return from.quiet && body.counter != 0 ? body.counter ^ of_deletions : 0;
 }
 
 } // namespace
 
 bool conversation_end::ready(const waiting_request& x, const wire::delete_conversation& body) {
-  auto name = result_name(x, body);
+  auto name = result_name(*x.from, body);
   return name == 0 || results_.know(*x.from, name);
 }
 
@@ -39,7 +39,7 @@ void conversation_end::decide(const waiting_request& x, const wire::delete_conve
     return room_.conversation && room_.conversation->dissolved
              ? log_.answer(x, wire::change{room_.id})
              : log_.refuse(x, ec::unknown_conversation);
-  auto name = room_.is_direct() ? result_name(x, body) : 0;
+  auto name = room_.is_direct() ? result_name(*x.from, body) : 0;
   if (name != 0 && results_.has_digest(x.from->user, name, 0))
     return log_.answer(x, wire::change{room_.id});
   log_.flush(); // The deletion's record must be alone in its row, because that row stays.
@@ -47,13 +47,18 @@ void conversation_end::decide(const waiting_request& x, const wire::delete_conve
     results_.remember_done(*x.from, name);
   conversation_deletion::begin(room_, log_, x);
   resume_deletion();
+  work_->result_name = name;
 }
 
+/// Another key is not accepted, because it is not stored: its repeat would delete later messages.
 wire::server_body conversation_end::answer_to(const origin& from, const request& x) const {
-  if (work_->by_backend && from.tenant == room_.tenant
-      && std::holds_alternative<wire::delete_conversation>(x.body))
-    return wire::change{room_.id, 0, true};
-  return wire::make_error(refusal());
+  auto body = std::get_if<wire::delete_conversation>(&x.body);
+  if (body == nullptr || !work_->by_backend || from.tenant != room_.tenant)
+    return wire::make_error(refusal());
+  auto name = room_.is_direct() ? result_name(from, *body) : 0;
+  if (name != 0 && name != work_->result_name)
+    return wire::make_error(refusal());
+  return wire::change{room_.id, 0, true};
 }
 
 void conversation_end::resume_deletion() {

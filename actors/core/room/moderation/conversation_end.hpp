@@ -76,6 +76,7 @@ private:
     std::vector<key_range> ranges{}; ///< What is left of the other rows.
     std::chrono::microseconds look_at = never;
     bool by_backend = false;
+    uint64_t result_name = 0; ///< 0 without an idempotency key, or after a restart.
   };
 
   void step(const rows& found);
