@@ -86,9 +86,12 @@ void fence_watch::recheck_old_fence(const standing& self) {
   if (!std::filesystem::exists(marker, error))
     return;
   std::string name;
-  std::getline(std::ifstream{marker}, name);
+  status gone;
+  if (!std::getline(std::ifstream{marker}, name))
+    gone = {ec::storage_full, "the disk was too full to record the backup target"};
   std::shared_ptr<backup_target> target;
-  auto gone = name.empty() ? status{} : targets_of(self).open(name, target);
+  if (!name.empty())
+    gone = targets_of(self).open(name, target);
   if (target)
     gone = confirm_unfenced(*target, self);
   if (gone.ok() && context_.bucket)

@@ -145,6 +145,15 @@ class Fences(Case):
                           start_again(original).stderr)
             self.assertFalse(os.path.exists(self.target))
 
+    def test_a_node_that_cannot_record_its_target_still_remembers_the_fence(self) -> None:
+        original = self.begin(self.node())
+        os.mkdir(os.path.join(data_of(original), "fenced.new"))  # Fails the write like a full disk.
+        successor = self.node(*self.restore_as("takeover"))
+        wait_for(lambda: original.process.poll() == 1)
+        successor.kill()
+        shutil.rmtree(self.target)
+        self.assertIn("cannot check whether the takeover was undone", start_again(original).stderr)
+
     def founder(self, number: int, nodes: str, key: str) -> Node:
         return self.node("--node", str(number), "--nodes", nodes, "--cluster-key", key,
                          *self.restore_as("takeover"))
