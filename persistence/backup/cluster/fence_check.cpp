@@ -7,14 +7,22 @@
 
 namespace parley {
 
-status confirm_unfenced(backup_target& in, const standing& self) {
+namespace {
+
+/// Returns `unknown_file` if the target has no backup.
+status require_backup(backup_target& in) {
   std::vector<std::string> backups;
-  auto done = check_fence(in.objects(), self);
-  if (done.ok())
-    done = in.objects().store().list(std::string{backup_target::current}, backups);
-  if (done.ok() && backups.empty())
+  auto listed = in.objects().store().list(std::string{backup_target::current}, backups);
+  if (listed.ok() && backups.empty())
     return {ec::unknown_file, in.objects().target() + " has no backup"};
-  return done;
+  return listed;
+}
+
+} // namespace
+
+status confirm_unfenced(backup_target& in, const standing& self) {
+  auto done = check_fence(in.objects(), self);
+  return done.ok() ? require_backup(in) : done;
 }
 
 fence_check::fence_check(timekeeper clock) : clock_(std::move(clock)) {
@@ -55,12 +63,9 @@ status fence_check::take_over(const watched_targets& where, const standing& self
 /// A target that the node was only restored from may be gone, and is not created again.
 status fence_check::hold(const watched_targets& where, backup_target& in,
                          const timeline_claim& claim) const {
-  if (in.objects().target() != where.scheduled) {
-    std::vector<std::string> backups;
-    auto listed = in.objects().store().list(std::string{backup_target::current}, backups);
-    if (!listed.ok() || backups.empty())
-      return listed;
-  }
+  if (in.objects().target() != where.scheduled)
+    if (auto found = require_backup(in); !found.ok())
+      return found.code == ec::unknown_file ? status{} : found;
   return hold_timeline(in, claim, clock_);
 }
 
