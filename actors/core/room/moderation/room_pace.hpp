@@ -25,8 +25,8 @@ public:
   /// The same for edits and reactions, which only newcomers have to wait for.
   bool lets_write(const waiting_request& x);
 
-  /// As lets_send(), for a message that mentions all members. Admins and services wait for that
-  /// too.
+  /// As lets_send(), for a message that mentions all members. Admins and services wait only for
+  /// each other, so that a member cannot keep an announcement out.
   bool lets_mention_all(const waiting_request& x);
 
   /// A recalled mention of all can be corrected at once, but a recalled correction cannot.
@@ -52,6 +52,7 @@ private:
   std::map<user_id, std::chrono::microseconds> sent_at_; ///< At most one for each member.
   std::chrono::microseconds needed_until_{};
   std::chrono::microseconds next_mention_all_{};
+  std::chrono::microseconds next_privileged_mention_all_{};
   seq_t correctable_ = 0; ///< The last mention of all, unless it was a correction.
   bool may_correct_ = false;
 };

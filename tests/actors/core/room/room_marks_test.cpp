@@ -122,8 +122,22 @@ BOOST_AUTO_TEST_CASE(all_are_mentioned_once_a_minute_and_by_members_if_the_owner
                                .members_mention_all = true});
   BOOST_TEST(call_all("bob") == ec::none);
   pass(limits::mention_all_every - 1s);
-  BOOST_TEST(call_all("ada") != ec::none);
-  write("ada", "plain words go on");
+  BOOST_TEST(call_all("bob") != ec::none);
+  write("bob", "plain words go on");
+  pass(1s);
+  BOOST_TEST(call_all("bob") == ec::none);
+}
+
+BOOST_AUTO_TEST_CASE(a_members_mention_of_all_does_not_delay_an_admins) {
+  make("ada", {"bob"});
+  say("ada", wire::change_room{.room = id,
+                               .what = wire::room_change::members_mention_all,
+                               .members_mention_all = true});
+  BOOST_REQUIRE(call_all("bob") == ec::none);
+  pass(1s);
+  BOOST_TEST(call_all("ada") == ec::none);
+  pass(limits::mention_all_every - 1s);
+  BOOST_TEST((call_all("ada") != ec::none && call_all("bob") != ec::none));
   pass(1s);
   BOOST_TEST(call_all("ada") == ec::none);
 }
