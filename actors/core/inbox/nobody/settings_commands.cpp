@@ -33,7 +33,7 @@ void settings_commands::execute(uint64_t ticket, const change_operations& x) {
   auto had_taken_over = has_taken_over();
   effect change;
   auto result = settings_.decide(x, state_.now.wall, change);
-  change.frees = true; // A backup of a nearly full node must be recorded, too.
+  change.frees = true; // Backups and their schedule must work on a nearly full disk.
   if (!had_taken_over && has_taken_over())
     io_.tell_webhooks(event_type::deployment_restored,
                       {{"moment", fact::moment{settings_.current()->operations.restored_from}}});
