@@ -377,10 +377,10 @@ void room::take_while_ending(room_event& x) {
   if (auto asked = std::get_if<requests>(&x))
     for (auto& item : asked->items) {
       waiting_request waiting{asked->from, std::move(item)};
-      if (auto number = waiting.what.number; state_.committed_head == state_.head)
-        state_.out->answer(
-          asked->from->session, number,
-          wire::encode_answer(number, rare().end.answer_to(*asked->from, waiting.what)));
+      if (auto number = waiting.what.number;
+          state_.committed_head == state_.head && !rare().end.joins(waiting))
+        state_.out->answer(asked->from->session, number,
+                           wire::encode_answer(number, rare().end.answer_to(waiting)));
       else if (failed())
         log_.refuse(waiting, state_.failure);
       else
@@ -469,13 +469,13 @@ void room::run() {
   if (end_order_ && loaded_ && !failed() && !is_ending())
     follow_end_order();
   if (is_ending()) {
-    for (; !backlog_.empty(); backlog_.pop_front())
-      log_.answer(backlog_.front(),
-                  rare().end.answer_to(*backlog_.front().from, backlog_.front().what));
-    log_.flush();
     if (!failed())
       rare().end.is_done() ? fail(ec::retry) : rare().end.go_on();
-    return;
+    auto may_join = log_.is_settled(); // The writes of repeats must not starve the deletion.
+    for (; !backlog_.empty() && (may_join || !rare().end.joins(backlog_.front()));
+         backlog_.pop_front())
+      rare().end.answer(backlog_.front());
+    return log_.flush();
   }
   if (state_.due != 0 && !failed())
     rare().imports.end_if_given_up();

@@ -160,6 +160,20 @@ class ConversationDeletion(OwnNode):
         self.restart()
         self.delete(chat)
 
+    def test_a_key_that_joins_a_pending_deletion_keeps_later_messages_too(self):
+        chat, _ = self.fill(f"@{self.agent.name}")
+        route, usual = f"DELETE conversations/{chat}", self.node.options
+        self.node.options += ("--disk-reserve", "1000000000")  # It keeps the deletion pending.
+        self.restart()
+        for key in "first", "second", "first":
+            self.does(self.desk, route, status=202, Idempotency_Key=key)
+        self.node.options = usual
+        self.restart()
+        self.send(self.agent.token, chat, "later")
+        for key in "first", "second":
+            self.does(self.desk, route, status=204, Idempotency_Key=key)
+        self.assertEqual(self.texts(self.agent.token, chat), ["later"])
+
     def test_only_a_backend_of_its_tenant_deletes(self):
         room = self.room_in(self.desk, self.agent, self.customer)
         self.send(self.customer.token, room, "stays")

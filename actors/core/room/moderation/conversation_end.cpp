@@ -47,18 +47,31 @@ void conversation_end::decide(const waiting_request& x, const wire::delete_conve
     results_.remember_done(*x.from, name);
   conversation_deletion::begin(room_, log_, x);
   resume_deletion();
-  work_->result_name = name;
 }
 
-/// Another key is not accepted, because it is not stored: its repeat would delete later messages.
-wire::server_body conversation_end::answer_to(const origin& from, const request& x) const {
-  auto body = std::get_if<wire::delete_conversation>(&x.body);
-  if (body == nullptr || !work_->by_backend || from.tenant != room_.tenant)
-    return wire::make_error(refusal());
-  auto name = room_.is_direct() ? result_name(from, *body) : 0;
-  if (name != 0 && name != work_->result_name)
-    return wire::make_error(refusal());
-  return wire::change{room_.id, 0, true};
+const wire::delete_conversation* conversation_end::repeat_in(const waiting_request& x) const {
+  return work_->by_backend && x.from->tenant == room_.tenant
+           ? std::get_if<wire::delete_conversation>(&x.what.body)
+           : nullptr;
+}
+
+uint64_t conversation_end::name_to_store(const waiting_request& x) const {
+  auto body = repeat_in(x);
+  return body != nullptr && room_.is_direct() ? result_name(*x.from, *body) : 0;
+}
+
+wire::server_body conversation_end::answer_to(const waiting_request& x) const {
+  if (repeat_in(x) != nullptr)
+    return wire::change{room_.id, 0, true};
+  return wire::make_error(refusal());
+}
+
+void conversation_end::answer(const waiting_request& x) {
+  if (auto name = name_to_store(x); name != 0) {
+    results_.remember_done(*x.from, name);
+    log_.rows().frees = true;
+  }
+  log_.answer(x, answer_to(x));
 }
 
 void conversation_end::resume_deletion() {
@@ -105,9 +118,11 @@ void conversation_end::step(const rows& found) {
   auto is_own_order = [this](const row& x) {
     return work_->by_backend && x.key == keys::outbox(room_.id, work_->confirms.version);
   };
-  if (!std::ranges::all_of(found.results[outbox_result], is_own_order))
+  auto tells_lists = work_->next == stage::leave || work_->next == stage::forget;
+  if (!std::ranges::all_of(found.results[outbox_result], is_own_order)
+      || (tells_lists && work_->by_backend && room_.rules.writes_fail))
     work_->look_at = room_.now.steady + limits::tenant_job_looks_every;
-  else if (work_->next == stage::leave || work_->next == stage::forget)
+  else if (tells_lists)
     tell_lists();
   else if (work_->next == stage::files)
     let_files_go(found.results[messages_result], found.results[other_results]);

@@ -48,7 +48,16 @@ public:
   }
 
   /// Returns that refusal, or for a repeat of the deletion that it is pending.
-  wire::server_body answer_to(const origin& from, const request& x) const;
+  wire::server_body answer_to(const waiting_request& x) const;
+
+  /// Returns whether the request joins a direct chat's deletion with an idempotency key. That key
+  /// must be stored, or its retry would delete later messages.
+  bool joins(const waiting_request& x) const {
+    return name_to_store(x) != 0;
+  }
+
+  /// Stores such a key, and sends the answer when all earlier writes are durable.
+  void answer(const waiting_request& x);
 
   bool has_begun() const noexcept {
     return work_ != nullptr;
@@ -76,9 +85,10 @@ private:
     std::vector<key_range> ranges{}; ///< What is left of the other rows.
     std::chrono::microseconds look_at = never;
     bool by_backend = false;
-    uint64_t result_name = 0; ///< 0 without an idempotency key, or after a restart.
   };
 
+  const wire::delete_conversation* repeat_in(const waiting_request& x) const;
+  uint64_t name_to_store(const waiting_request& x) const;
   void step(const rows& found);
   void tell_lists();
   void tell_outsiders(bool leaves);

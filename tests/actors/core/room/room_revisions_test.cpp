@@ -180,16 +180,6 @@ BOOST_AUTO_TEST_CASE(nobody_learns_of_a_deletion_before_it_is_durable) {
   BOOST_TEST(std::get<wire::error>(answer_to(read)).code == ec::unknown_conversation);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_pending_deletion_of_a_direct_chat_accepts_no_other_key, room_on_disk) {
-  ask("ada", wire::send{{}, "bob", 1, 0, {{}, "words"}});
-  rules.format = 13;
-  rules.backends = quiet = true;
-  api_keys["shop"] = scope::rooms | scope::users;
-  say("shop", wire::delete_conversation{id, 1}); // It stays pending, because no list confirms it.
-  BOOST_TEST(std::get<wire::change>(ask("shop", wire::delete_conversation{id, 1})).pending);
-  BOOST_TEST(refusal("shop", wire::delete_conversation{id, 2}) == ec::retry);
-}
-
 BOOST_AUTO_TEST_CASE(a_recall_leaves_nothing_that_tells_what_was_said) {
   rules.search = rules.forget_digests = true;
   wake();
