@@ -51,30 +51,26 @@ bool room_pace::is_within_quota(const waiting_request& x) {
 bool room_pace::lets_mention_all(const waiting_request& x) {
   auto now = room_.now.steady;
   auto is_privileged = bound_member(x.from->user) == nullptr;
-  auto next = is_privileged ? next_privileged_mention_all_ : next_mention_all_;
-  auto is_early = now < next;
-  if (is_early && !may_correct_) {
-    log_.postpone(x, (next - now).count(),
+  auto& last = is_privileged ? privileged_mention_ : any_mention_;
+  auto is_early = now < last.next_at;
+  if (is_early && !last.is_recalled) {
+    log_.postpone(x, (last.next_at - now).count(),
                   "all members can be mentioned at most once in "
                     + std::to_string(limits::mention_all_every.count()) + " seconds");
     return false;
   }
   if (!lets_send(x))
     return false;
-  correctable_ = is_early ? 0 : room_.head + 1;
-  may_correct_ = false;
-  next_mention_all_ = now + limits::mention_all_every;
-  if (is_privileged)
-    next_privileged_mention_all_ = next_mention_all_;
-  needed_until_ = std::max(needed_until_, next_mention_all_);
+  any_mention_ = last = {now + limits::mention_all_every, is_early ? 0 : room_.head + 1};
+  needed_until_ = std::max(needed_until_, last.next_at);
   return true;
 }
 
 void room_pace::skip(std::chrono::microseconds time) {
   for (auto& [user, at] : sent_at_)
     at -= time;
-  next_mention_all_ -= time;
-  next_privileged_mention_all_ -= time;
+  any_mention_.next_at -= time;
+  privileged_mention_.next_at -= time;
 }
 
 } // namespace parley::core

@@ -31,7 +31,8 @@ public:
 
   /// A recalled mention of all can be corrected at once, but a recalled correction cannot.
   void on_recall(seq_t seq) noexcept {
-    may_correct_ |= seq == correctable_;
+    for (auto* x : {&any_mention_, &privileged_mention_})
+      x->is_recalled |= seq == x->correctable;
   }
 
   /// Shortens all waits by `time`.
@@ -43,6 +44,12 @@ public:
   }
 
 private:
+  struct last_mention_all {
+    std::chrono::microseconds next_at{};
+    seq_t correctable = 0; ///< Its seq, unless it was a correction.
+    bool is_recalled = false;
+  };
+
   bool takes_turn(const waiting_request& x);
   bool is_within_quota(const waiting_request& x);
   const record::member* bound_member(user_id user) const;
@@ -51,10 +58,8 @@ private:
   room_log& log_;
   std::map<user_id, std::chrono::microseconds> sent_at_; ///< At most one for each member.
   std::chrono::microseconds needed_until_{};
-  std::chrono::microseconds next_mention_all_{};
-  std::chrono::microseconds next_privileged_mention_all_{};
-  seq_t correctable_ = 0; ///< The last mention of all, unless it was a correction.
-  bool may_correct_ = false;
+  last_mention_all any_mention_;
+  last_mention_all privileged_mention_; ///< By an admin or a service.
 };
 
 } // namespace parley::core

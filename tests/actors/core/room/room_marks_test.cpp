@@ -142,6 +142,18 @@ BOOST_AUTO_TEST_CASE(a_members_mention_of_all_does_not_delay_an_admins) {
   BOOST_TEST(call_all("ada") == ec::none);
 }
 
+BOOST_AUTO_TEST_CASE(a_member_does_not_use_up_an_admins_correction) {
+  make("ada", {"bob"});
+  say("ada", wire::change_room{.room = id,
+                               .what = wire::room_change::members_mention_all,
+                               .members_mention_all = true});
+  auto announcement = write("ada", "words") + 1;
+  BOOST_REQUIRE(call_all("ada") == ec::none);
+  say("ada", change("ada", {announcement, wire::revision_kind::recall}));
+  BOOST_REQUIRE(call_all("bob") == ec::none);
+  BOOST_TEST(call_all("ada") == ec::none);
+}
+
 BOOST_AUTO_TEST_CASE(a_recalled_mention_of_all_can_be_corrected_once) {
   make("ada", {"bob"});
   auto recall = [this](seq_t seq) {
