@@ -104,11 +104,29 @@ void fence_watch::recheck_old_fence(const standing& self) {
   std::filesystem::remove(marker, error);
 }
 
+/// The node starts all the same, because the loss of a backup target must not end the service.
+void fence_watch::warn_if_unchecked(const standing& self, status checked) {
+  auto where = targets_of(self);
+  if (where.scheduled.empty() || self.self.copy)
+    return;
+  std::shared_ptr<backup_target> target;
+  if (checked.ok())
+    checked = where.open(where.scheduled, target);
+  if (target)
+    checked = confirm_unfenced(*target, self);
+  end_if_fenced(checked, self);
+  if (!checked.ok() && checked.code != ec::stopping)
+    log::warn("event=fence-unchecked text={}", checked.text);
+}
+
 /// A store that does not answer changes nothing: its jobs report that.
 void fence_watch::look(const standing& self) {
-  auto leads = dir_->is_leader_of({0}) && dir_->settings_known().ok();
+  auto knows_schedule = dir_->settings_known().ok();
+  auto leads = dir_->is_leader_of({0}) && knows_schedule;
   auto held = check_.look(targets_of(self), self, leads);
   end_if_fenced(held, self);
+  if (knows_schedule && !std::exchange(has_checked_schedule_, true))
+    warn_if_unchecked(self, held);
   has_checked_undo_ = leads && held.ok() && (has_checked_undo_ || review_undo(self).ok());
   if (!context_.bucket)
     return;

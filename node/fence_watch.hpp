@@ -34,6 +34,7 @@ private:
   void watch(const std::stop_token& stop);
   void end_if_fenced(const status& x, const standing& self);
   void recheck_old_fence(const standing& self);
+  void warn_if_unchecked(const standing& self, status checked);
   void look(const standing& self);
   void take_over(const standing& self, const std::stop_token& stop);
   status fence_others(const standing& self, bool& waits);
@@ -46,6 +47,7 @@ private:
   directory_ptr dir_;
   kept_target kept_;
   fence_check check_{{}};
+  bool has_checked_schedule_ = false;
   bool has_checked_undo_ = false; ///< Since the node leads and reaches the target.
   std::promise<void> looked_;
   std::jthread thread_; ///< It ends before the other members.

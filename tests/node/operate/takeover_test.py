@@ -154,6 +154,17 @@ class Fences(Case):
         shutil.rmtree(self.target)
         self.assertIn("cannot check whether the takeover was undone", start_again(original).stderr)
 
+    def test_a_node_warns_if_it_starts_without_its_target(self) -> None:
+        node = self.begin(self.node())
+        node.kill()
+        node.start()
+        self.ship(node, "with the target")
+        self.assertFalse(node.operate("GET", "log?containing=fence-unchecked").json.get("lines"))
+        node.kill()
+        shutil.rmtree(self.target)
+        node.start()
+        self.assertIn(self.target, logged(node, "fence-unchecked"))
+
     def founder(self, number: int, nodes: str, key: str) -> Node:
         return self.node("--node", str(number), "--nodes", nodes, "--cluster-key", key,
                          *self.restore_as("takeover"))
