@@ -242,18 +242,20 @@ void room::on(requests&& x) {
   last_used_ = state_.now.steady;
   state_.out->time(stage::wait, x.read_at, state_.now.steady);
   results_.expect(x);
-  for (auto& item : x.items) {
-    waiting_request waiting{x.from, std::move(item), {}, x.read_at};
-    if (failed())
-      log_.refuse(waiting, state_.failure);
-    else if (auto wrong = authorize_forwarded(*x.from, waiting.what.body); wrong != ec::none)
-      log_.refuse(waiting, wrong);
-    else if (backlog_.size() >= limits::backlog)
-      log_.refuse(waiting, ec::overloaded);
-    else
-      backlog_.push_back(std::move(waiting));
-  }
+  for (auto& item : x.items)
+    enqueue({x.from, std::move(item), {}, x.read_at});
   run();
+}
+
+void room::enqueue(waiting_request&& x) {
+  if (failed())
+    log_.refuse(x, state_.failure);
+  else if (auto wrong = authorize_forwarded(*x.from, x.what.body); wrong != ec::none)
+    log_.refuse(x, wrong);
+  else if (backlog_.size() >= limits::backlog)
+    log_.refuse(x, ec::overloaded);
+  else
+    backlog_.push_back(std::move(x));
 }
 
 void room::on(dispatch&& x) {
@@ -381,10 +383,8 @@ void room::take_while_ending(room_event& x) {
           state_.committed_head == state_.head && !rare().end.joins(waiting))
         state_.out->answer(asked->from->session, number,
                            wire::encode_answer(number, rare().end.answer_to(waiting)));
-      else if (failed())
-        log_.refuse(waiting, state_.failure);
       else
-        backlog_.push_back(std::move(waiting)); // A crash could still undo the deletion.
+        enqueue(std::move(waiting)); // The deletion, or this request's key, is not durable yet.
     }
   run();
 }

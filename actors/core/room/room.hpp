@@ -212,6 +212,7 @@ private:
   void on(const wipe_order& x);
   void on(const place_order& x);
   void on(const tenant_news& x);
+  void enqueue(waiting_request&& x);
   void take_while_ending(room_event& x);
   void follow_end_order();
   void decide_rest(const ask_rest& x);

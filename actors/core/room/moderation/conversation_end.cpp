@@ -72,6 +72,7 @@ void conversation_end::answer(const waiting_request& x) {
     log_.rows().frees = true;
   }
   log_.answer(x, answer_to(x));
+  log_.flush_if_complete();
 }
 
 void conversation_end::resume_deletion() {

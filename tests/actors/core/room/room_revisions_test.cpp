@@ -1,5 +1,6 @@
 #include "tests/actors/core/room/room_on_disk.hpp"
 
+#include "schema/limits/engine.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/raft.hpp"
 #include "schema/limits/requests.hpp"
@@ -178,6 +179,26 @@ BOOST_AUTO_TEST_CASE(nobody_learns_of_a_deletion_before_it_is_durable) {
   BOOST_TEST(!answers.contains(read));
   release_commits();
   BOOST_TEST(std::get<wire::error>(answer_to(read)).code == ec::unknown_conversation);
+}
+
+BOOST_FIXTURE_TEST_CASE(requests_that_join_a_deletion_are_authorized_and_bounded, room_on_disk) {
+  ask("ada", wire::send{{}, "bob", 1, 0, {{}, "words"}});
+  rules.format = 13;
+  rules.backends = quiet = true;
+  api_keys["shop"] = scope::rooms | scope::users;
+  holds_commits = true;
+  say("shop", wire::delete_conversation{id, 1}); // It stays pending, because no list confirms it.
+  auto by_user = say("ada", wire::delete_conversation{id, 1});
+  std::vector<wire::client_body> repeats;
+  for (uint64_t key = 0; key <= limits::backlog; ++key)
+    repeats.emplace_back(wire::delete_conversation{id, key + 2});
+  auto numbers = say_at_once("shop", std::move(repeats));
+  BOOST_TEST(!answers.contains(numbers.front()));
+  release_commits();
+  BOOST_TEST(std::get<wire::error>(answer_to(by_user)).code == ec::forbidden);
+  BOOST_TEST(std::get<wire::change>(answer_to(numbers[limits::backlog - 1])).pending);
+  BOOST_TEST(std::get<wire::error>(answer_to(numbers.back())).code == ec::overloaded);
+  BOOST_TEST(largest_append <= 2 * limits::append_bytes);
 }
 
 BOOST_AUTO_TEST_CASE(a_recall_leaves_nothing_that_tells_what_was_said) {
