@@ -20,17 +20,18 @@ constexpr size_t outbox_result = 0;
 constexpr size_t messages_result = 1;
 constexpr size_t other_results = 2;
 
-/// Returns the name of the deletion's result, or 0. It differs from that of a send with the same
-/// key.
-uint64_t result_name(const origin& from, const wire::delete_conversation& body) {
+/// Returns the name of the deletion's result, or 0 if none is stored: only a direct chat can get
+/// later messages. It differs from that of a send with the same key.
+uint64_t result_name(const room_state& room, const origin& from,
+                     const wire::delete_conversation& body) {
   constexpr uint64_t of_deletions = 0x9e37'79b9'7f4a'7c15; // DO NOT CHANGE: names are stored.
-  return from.quiet && body.counter != 0 ? body.counter ^ of_deletions : 0;
+  return room.is_direct() && from.quiet && body.counter != 0 ? body.counter ^ of_deletions : 0;
 }
 
 } // namespace
 
 bool conversation_end::ready(const waiting_request& x, const wire::delete_conversation& body) {
-  auto name = result_name(*x.from, body);
+  auto name = result_name(room_, *x.from, body);
   return name == 0 || results_.know(*x.from, name);
 }
 
@@ -39,7 +40,7 @@ void conversation_end::decide(const waiting_request& x, const wire::delete_conve
     return room_.conversation && room_.conversation->dissolved
              ? log_.answer(x, wire::change{room_.id})
              : log_.refuse(x, ec::unknown_conversation);
-  auto name = room_.is_direct() ? result_name(*x.from, body) : 0;
+  auto name = result_name(room_, *x.from, body);
   if (name != 0 && results_.has_digest(x.from->user, name, 0))
     return log_.answer(x, wire::change{room_.id});
   log_.flush(); // The deletion's record must be alone in its row, because that row stays.
@@ -57,7 +58,7 @@ const wire::delete_conversation* conversation_end::repeat_in(const waiting_reque
 
 uint64_t conversation_end::name_to_store(const waiting_request& x) const {
   auto body = repeat_in(x);
-  return body != nullptr && room_.is_direct() ? result_name(*x.from, *body) : 0;
+  return body != nullptr ? result_name(room_, *x.from, *body) : 0;
 }
 
 wire::server_body conversation_end::answer_to(const waiting_request& x) const {
