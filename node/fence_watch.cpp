@@ -113,8 +113,7 @@ void fence_watch::warn_if_unchecked(const standing& self, status checked) {
   if (checked.ok())
     checked = where.open(where.scheduled, target);
   if (target)
-    checked = confirm_unfenced(*target, self);
-  end_if_fenced(checked, self);
+    checked = require_backup(*target);
   if (!checked.ok() && checked.code != ec::stopping)
     log::warn("event=fence-unchecked text={}", checked.text);
 }

@@ -7,9 +7,6 @@
 
 namespace parley {
 
-namespace {
-
-/// Returns `unknown_file` if the target has no backup.
 status require_backup(backup_target& in) {
   std::vector<std::string> backups;
   auto listed = in.objects().store().list(std::string{backup_target::current}, backups);
@@ -17,8 +14,6 @@ status require_backup(backup_target& in) {
     return {ec::unknown_file, in.objects().target() + " has no backup"};
   return listed;
 }
-
-} // namespace
 
 status confirm_unfenced(backup_target& in, const standing& self) {
   auto done = check_fence(in.objects(), self);

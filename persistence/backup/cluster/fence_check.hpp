@@ -20,6 +20,9 @@ struct watched_targets {
   }
 };
 
+/// Returns `unknown_file` if the target has no backup.
+status require_backup(backup_target& in);
+
 /// Like check_fence(), but fails also if `in` has no backup, as when its disk is not mounted.
 status confirm_unfenced(backup_target& in, const standing& self);
 
