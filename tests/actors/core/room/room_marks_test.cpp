@@ -27,6 +27,12 @@ struct fixture : with_clocks<room_on_disk> {
     return seqs_in(who, {.conversation = id, .pinned = true});
   }
 
+  void let_members_mention_all() {
+    say("ada", wire::change_room{.room = id,
+                                 .what = wire::room_change::members_mention_all,
+                                 .members_mention_all = true});
+  }
+
   ec call_all(const std::string& who) {
     return refusal(who, text(who, "listen", {.mention_all = true}));
   }
@@ -117,9 +123,7 @@ BOOST_AUTO_TEST_CASE(mentioning_all_appends_the_same_with_10_and_100000_members)
 BOOST_AUTO_TEST_CASE(all_are_mentioned_once_a_minute_and_by_members_if_the_owner_allows) {
   make("ada", {"bob"});
   BOOST_TEST(call_all("bob") == ec::forbidden);
-  say("ada", wire::change_room{.room = id,
-                               .what = wire::room_change::members_mention_all,
-                               .members_mention_all = true});
+  let_members_mention_all();
   BOOST_TEST(call_all("bob") == ec::none);
   pass(limits::mention_all_every - 1s);
   BOOST_TEST(call_all("bob") != ec::none);
@@ -130,9 +134,7 @@ BOOST_AUTO_TEST_CASE(all_are_mentioned_once_a_minute_and_by_members_if_the_owner
 
 BOOST_AUTO_TEST_CASE(a_members_mention_of_all_does_not_delay_an_admins) {
   make("ada", {"bob"});
-  say("ada", wire::change_room{.room = id,
-                               .what = wire::room_change::members_mention_all,
-                               .members_mention_all = true});
+  let_members_mention_all();
   BOOST_REQUIRE(call_all("bob") == ec::none);
   pass(1s);
   BOOST_TEST(call_all("ada") == ec::none);
@@ -144,9 +146,7 @@ BOOST_AUTO_TEST_CASE(a_members_mention_of_all_does_not_delay_an_admins) {
 
 BOOST_AUTO_TEST_CASE(a_member_does_not_use_up_an_admins_correction) {
   make("ada", {"bob"});
-  say("ada", wire::change_room{.room = id,
-                               .what = wire::room_change::members_mention_all,
-                               .members_mention_all = true});
+  let_members_mention_all();
   auto announcement = write("ada", "words") + 1;
   BOOST_REQUIRE(call_all("ada") == ec::none);
   say("ada", change("ada", {announcement, wire::revision_kind::recall}));
