@@ -20,7 +20,7 @@ target_precompile_headers(parley_test_main
   PRIVATE <boost/test/unit_test.hpp> ../schema/wire.hpp)
 # A precompiled header knows its files by their absolute paths. If ccache gave it to another
 # checkout, `#pragma once` would not recognise that checkout's wire.hpp.
-set_target_properties(parley_test_main PROPERTIES CXX_COMPILER_LAUNCHER "")
+set_target_properties(parley_test_main PROPERTIES CXX_COMPILER_LAUNCHER ${RECORD_WARNINGS})
 
 # The programs that tests of the ring `process` start.
 add_custom_target(programs)

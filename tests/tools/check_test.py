@@ -1,15 +1,18 @@
 #!/usr/bin/env python3
-"""`./check --changed` selects what covers a change, and everything when it cannot tell."""
+"""`./check` selects what covers a change, and fails on the compiler's warnings."""
 import contextlib
 import io
 import pathlib
+import shutil
 import subprocess
 import sys
+import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools/checks"))
 
 import changes  # noqa: E402
+import compiler_warnings  # noqa: E402
 import ctest  # noqa: E402
 
 TESTS = [ctest.Test("room_test", ("tests/room/a_test.cpp",)), ctest.Test("lint_cpp"),
@@ -46,6 +49,47 @@ class Selection(unittest.TestCase):
     def test_a_path_without_a_rule_and_an_unknown_change_select_everything(self):
         for paths in ["README.md", "new/thing"], None:
             self.assertEqual(selected(paths), [x.name for x in TESTS])
+
+
+class Warnings(unittest.TestCase):
+    """Builds a small project with the options of the release preset."""
+
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.root / "CMakeLists.txt").write_text(f"""
+            cmake_minimum_required(VERSION 3.25)
+            project(sample CXX)
+            include({ctest.ROOT}/tools/cmake/ParleyOptions.cmake)
+            add_library(sloppy sloppy.cpp)
+            add_library(tidy tidy.cpp)
+            add_custom_target(needs-sloppy)
+            add_dependencies(needs-sloppy sloppy)""")
+        (self.root / "sloppy.cpp").write_text("void f() { int forgotten; }\n")
+        (self.root / "tidy.cpp").write_text("void g() {}\n")
+        shutil.copy(ctest.ROOT / "CMakePresets.json", self.root)
+        self.cmake("--preset", "release")
+        self.cmake("--build", "build")
+
+    def cmake(self, *options):
+        done = subprocess.run(["cmake", *options], cwd=self.root, capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def warnings(self, target):
+        return compiler_warnings.of_targets(self.root / "build", [target])
+
+    def test_a_warning_does_not_stop_the_build_and_is_reported_until_it_is_fixed(self):
+        self.cmake("--build", "build")
+        self.assertIn("forgotten", self.warnings("needs-sloppy"))
+        self.assertEqual(self.warnings("tidy"), "")
+        (self.root / "sloppy.cpp").write_text("void f() {}\n")
+        self.cmake("--build", "build", "--clean-first")
+        self.assertEqual(self.warnings("all"), "")
+
+    def test_an_object_from_ccache_has_its_warnings(self):
+        shutil.rmtree(self.root / "build")
+        self.cmake("--preset", "release")
+        self.cmake("--build", "build")
+        self.assertIn("forgotten", self.warnings("all"))
 
 
 class ThisTree(unittest.TestCase):

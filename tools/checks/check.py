@@ -15,6 +15,7 @@ from typing import cast
 import cached_checks
 import changes
 import clang_tidy
+import compiler_warnings
 import ctest
 import library_checks
 from ctest import BUILD, ROOT, Test
@@ -87,6 +88,9 @@ def prepare() -> None:
 def build(*targets: str) -> None:
     with phase("build"):
         run("tools/build", "--target", *targets)
+        if warnings := compiler_warnings.of_targets(BUILD, targets):
+            print(f"{warnings}check: the compiler printed these warnings; fix them")
+            raise Failure("build")
 
 
 def build_for(tests: Sequence[Test]) -> None:

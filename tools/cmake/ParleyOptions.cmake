@@ -39,6 +39,8 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
                       $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
+set(RECORD_WARNINGS ${CMAKE_CURRENT_LIST_DIR}/record-warnings.sh)
+list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${RECORD_WARNINGS})
 
 # CAF 0.17.6 binds null references in init_fun_factory.hpp.
 set(SANITIZERS -fsanitize=address,undefined -fno-sanitize=null -fno-sanitize-recover=undefined
