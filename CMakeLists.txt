@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 # C, because CapnProto's package checks for libatomic in it.
-project(parley VERSION 0.5.0 LANGUAGES C CXX)
+project(parley VERSION 0.6.0 LANGUAGES C CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

@@ -1,6 +1,6 @@
 # Builds Parley from a clone, for amd64 or arm64. docs/operate/install.md has more.
 #
-#   docker build --tag parley:0.5.0 .                       the image
+#   docker build --tag parley:0.6.0 .                       the image
 #   docker build --target packages --output ~/parley .      the packages of the server and two SDKs
 
 # Debian 12 or 13.
@@ -13,7 +13,7 @@ ARG TARGETARCH
 ENV PARLEY_ARCH=$TARGETARCH LANG=C.UTF-8
 WORKDIR /parley
 COPY tools/install-packages tools/install-libraft.sh tools/packages.txt tools/
-RUN tools/install-packages ccache git socat tini
+RUN tools/install-packages git socat tini
 ENTRYPOINT ["tini", "--"]
 
 # ./run and ./check mount the clone into these two.
@@ -58,6 +58,6 @@ ENV PATH=/usr/bin:/bin PARLEY_DATA_DIR=/var/lib/parley PARLEY_LISTEN=0.0.0.0:771
 EXPOSE 7710
 VOLUME /var/lib/parley
 HEALTHCHECK --interval=10s --start-period=600s CMD ["/usr/bin/parleyctl", "health"]
-LABEL org.opencontainers.image.title=Parley org.opencontainers.image.version=0.5.0 \
+LABEL org.opencontainers.image.title=Parley org.opencontainers.image.version=0.6.0 \
   org.opencontainers.image.licenses=Apache-2.0
 ENTRYPOINT ["/usr/bin/parleyd"]

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-_IMAGE = "parley:0.5.0"
+_IMAGE = "parley:0.6.0"
 
 
 class Command(NamedTuple):
