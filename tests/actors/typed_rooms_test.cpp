@@ -119,6 +119,7 @@ struct model {
       if (row.lowest == wire::room_role::member
           || (role == "admin" && row.lowest == wire::room_role::admin))
         result.insert(row.name);
+    result.erase("invite"); // The rooms are managed.
     return result;
   }
 

@@ -40,8 +40,16 @@ struct standing {
   uint8_t rank = 0;
 };
 
-/// `type` is that of the room. It is null if the room has none, or if that was deleted. An app's
-/// role that the type does not list counts as the built-in one.
+/// Returns the type's entry for a role, or null. An app's role that the type does not list counts
+/// as the built-in one.
+inline const auto* listed_role(wire::room_role role, std::string_view app_role,
+                               const room_type& type) {
+  auto listed = find_named(type.roles, app_role);
+  return listed != nullptr ? listed : find_named(type.roles, role_names[static_cast<size_t>(role)]);
+}
+
+/// `type` is that of the room. It is null if the room has none, or if that was deleted. The room's
+/// `inviters` applies to each role that the type does not list.
 inline standing standing_of(wire::room_role role, std::string_view app_role,
                             const record::conversation& room, const room_type* type) {
   static constexpr std::array usual{usual_permissions(wire::room_role::member),
@@ -49,18 +57,16 @@ inline standing standing_of(wire::room_role role, std::string_view app_role,
                                     usual_permissions(wire::room_role::owner)};
   auto index = static_cast<size_t>(role);
   standing result{usual[index], role_ranks[index]};
+  if (role < room.inviters)
+    result.can &= ~set_of(permission::invite);
   if (room.type.empty()) {
-    if (role < room.inviters)
-      result.can &= ~set_of(permission::invite);
     if (room.members_mention_all)
       result.can |= set_of(permission::mention_all);
     return result;
   }
   if (type == nullptr)
     return {0, result.rank};
-  auto listed = find_named(type->roles, app_role);
-  if (listed == nullptr)
-    listed = find_named(type->roles, role_names[index]);
+  auto listed = listed_role(role, app_role, *type);
   return listed != nullptr ? standing{listed->can, listed->rank} : result;
 }
 

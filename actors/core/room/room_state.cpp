@@ -139,7 +139,8 @@ complaint room_state::allows(const origin& who, permission_set all) const {
   if (!conversation->type.empty() && type() == nullptr)
     return forbidden(lack_of(permissions, missing),
                      "the room's type was deleted, so the app's backend must assign another");
-  if (conversation->type.empty() && missing == permission::invite)
+  if (missing == permission::invite
+      && (type() == nullptr || listed_role(member->role(), member->app_role, *type()) == nullptr))
     return forbidden(lack_of(permissions, missing),
                      "the room's setting 'inviters' must include your role");
   return refusals::lacks(missing);

@@ -51,6 +51,40 @@ class Effects(OneNode):
         ada.pushed("last")
         self.assertEqual([x for x in ada.frames if x.keys() & {"receipt", "typing"}], [])
 
+    def test_inviters_holds_for_each_role_that_the_type_does_not_list(self) -> None:
+        room = self.typed_room({"name": "host", "can": ["invite"]})
+        self.appoint(room, self.bob, "host")
+        links = f"POST rooms/{room}/links", {}
+
+        def invitation() -> tuple[str, dict[str, Any]]:
+            return f"POST rooms/{room}/members", {"members": [self.user_in(self.north).name]}
+
+        def entry(link: dict[str, Any]) -> tuple[str, str, dict[str, Any]]:
+            stranger = self.user_in(self.north)
+            return stranger.token, f"POST rooms/{room}/enter", {"code": link["code"]}
+
+        of_ada, of_bob = (self.does(x.token, *links)["links"][0] for x in (self.ada, self.bob))
+        self.does(*entry(of_ada))
+        self.does(self.owner.token, f"PATCH rooms/{room}", {"inviters": "admin"})
+        for request in invitation(), links:
+            self.lacks("invite", self.ada.token, *request)
+            self.does(self.bob.token, *request)
+        self.refused("unknown_conversation", *entry(of_ada))
+        self.does(*entry(of_bob))
+        self.does(self.north, f"PATCH rooms/{room}", {"inviters": "member"})
+        self.does(self.ada.token, *invitation())
+
+    def test_an_empty_type_leaves_a_managed_room_private(self) -> None:
+        kind = unique("type")
+        self.does(self.key, f"PUT room-types/{kind}", {})
+        room = self.does(self.north, f"PUT rooms/key:{kind}", {
+            "title": "staff", "type": kind, "members": [self.ada.id, self.bob.id]})["room"]
+        self.appoint(room, self.bob, "admin")
+        for user in self.ada, self.bob:
+            self.assertNotIn("invite", self.does(user.token, f"GET rooms/{room}")["can"])
+            self.lacks("invite", user.token, f"POST rooms/{room}/members",
+                       {"members": [self.owner.name]})
+
     def test_the_highest_rank_inherits_a_room(self) -> None:
         for lower, higher in (("", "teacher"), ("admin", "teacher"), ("guest", "")):
             room = self.typed_room({"name": "teacher", "can": [], "rank": 60},

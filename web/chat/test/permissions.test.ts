@@ -100,7 +100,7 @@ suite("the chat offers", fixture.stop, () => {
       "close ban see_log": ["closeEntrance", "endWave"], set_access: ["access"], share_history: ["shareHistory"],
       set_retention: ["keepFor", "keepAtMost"], dissolve: ["dissolve"], "pace open_mention_all": ["slow", "newcomers"],
     });
-    for (const key of ["inviters", "membersMentionAll"] as const) // The type decides these.
+    for (const key of ["inviters", "membersMentionAll"] as const) // The type can override these.
       await ada.seesNo("label", ada.text(key));
     await ada.press("Escape");
 

@@ -73,8 +73,7 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
     return log_.refuse(x, ec::unsupported);
   auto& now = *room_.conversation;
   auto changed = [&](wire::event what) { change_conversation(room_, log_, x, std::move(what)); };
-  if (!now.type.empty()
-      && (body.what == wire::room_change::inviters || needed == permission::open_mention_all))
+  if (!now.type.empty() && needed == permission::open_mention_all)
     return log_.refuse(x, forbidden("this permission is set by the room's type",
                                     "change the permissions of the type instead"));
   auto is_title = body.what == wire::room_change::title;
