@@ -16,6 +16,7 @@
 #include "schema/limits/sealed.hpp"
 #include "schema/rows/catalog.hpp"
 
+#include <algorithm>
 #include <optional>
 
 namespace parley::core {
@@ -172,6 +173,12 @@ struct room_state {
 
   bool hides_member_events() const noexcept {
     return type() != nullptr && type()->hide_member_events;
+  }
+
+  /// Returns true if the room's type lists a role without `see_members`.
+  bool hides_members() const noexcept {
+    auto lacks_it = [](auto& x) { return (x.can & set_of(permission::see_members)) == 0; };
+    return type() != nullptr && std::ranges::any_of(type()->roles, lacks_it);
   }
 
   /// Returns true if a new message with this content belongs only to its thread.

@@ -4,7 +4,7 @@ import time
 import unittest
 from typing import Any
 
-from app_backend import User, unique
+from app_backend import Stream, User, unique
 from tenant_backend import OneNode
 from webhook_receiver import wait_for
 
@@ -50,6 +50,55 @@ class Effects(OneNode):
         self.send(self.north, room, "last")
         ada.pushed("last")
         self.assertEqual([x for x in ada.frames if x.keys() & {"receipt", "typing"}], [])
+
+    def names_seen_by_ada(self, room: str, phone: Stream, *users: User) -> list[str]:
+        self.send(self.north, room, "last")
+        phone.pushed("last")
+        seen = repr([phone.frames, self.does(self.ada.token, "GET conversations?with=people"),
+                     self.does(self.ada.token, f"GET conversations/{room}/messages?with=people")])
+        return [x.name for x in users if x.name in seen]
+
+    def test_no_event_names_a_hidden_member(self) -> None:
+        room = self.typed_room({"name": "member", "can": ["leave"]}, {"name": "aide", "can": []},
+                               hide_member_events=True)
+        phone = self.stream(self.ada.token)
+        guest, asker = self.user_in(self.north), self.user_in(self.north)
+        of_bob, at = f"rooms/{room}/members/{self.bob.id}", f"rooms/{room}"
+        for token, route, body in [
+                (self.north, f"PATCH {of_bob}", {"data": {"seat": 4}}),
+                (self.north, f"PATCH {of_bob}", {"app_role": "aide"}),
+                (self.north, f"PATCH {of_bob}", {"role": "admin"}),
+                (self.bob.token, f"POST {at}/links", {}),
+                (self.bob.token, f"POST {at}/members", {"members": [guest.name]}),
+                (self.bob.token, f"PATCH {at}/members/@{guest.name}", {"muted_until": 2**62}),
+                (guest.token, f"DELETE {at}/members/me", None),
+                (self.bob.token, f"PUT {at}/bans/@{guest.name}", {}),
+                (self.bob.token, f"DELETE {at}/bans/@{guest.name}", None),
+                (asker.token, f"PUT {at}/members/me", None),
+                (self.bob.token, f"DELETE {at}/members/@{asker.name}", None),
+                (self.north, f"PATCH {at}", {"access": "by_request"}),
+                (asker.token, f"PUT {at}/members/me", None),
+                (self.owner.token, f"DELETE {at}/members/me", None),
+                (self.bob.token, f"PATCH {at}", {"claim": True}),
+                (self.north, f"PATCH {at}", {"managed": True})]:
+            self.does(token, route, body)
+        self.assertEqual(self.names_seen_by_ada(room, phone, self.bob, guest, asker), [])
+        log = self.does(self.north, f"GET {at}/log")["entries"]
+        self.assertIn(("data_changed", [self.bob.name]),
+                      [(x["event_kind"], x.get("members")) for x in log])
+
+    def test_member_data_names_nobody_to_a_role_without_see_members(self) -> None:
+        room = self.room_of(self.owner, self.ada)
+        self.does(self.north, f"POST rooms/{room}/members", {"members": [self.bob.id]})
+        change = f"PATCH rooms/{room}/members/{self.bob.id}"
+        self.does(self.north, change, {"data": {"seat": 4}})
+        kind = unique("type")
+        self.does(self.key, f"PUT room-types/{kind}", {"roles": [{"name": "member", "can": []}]})
+        self.does(self.north, f"PATCH rooms/{room}", {"type": kind})
+        self.does(self.north, change, {"data": {"seat": 5}})
+        for reader, kinds in [(self.ada, ["added"]), (self.owner, ["added", "data_changed"])]:
+            self.assertEqual([x["event_kind"] for x in self.history(reader.token, room)
+                              if self.bob.name in x["members"]], kinds)
 
     def test_inviters_holds_for_each_role_that_the_type_does_not_list(self) -> None:
         room = self.typed_room({"name": "host", "can": ["invite"]})

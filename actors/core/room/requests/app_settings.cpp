@@ -106,7 +106,8 @@ void change_member_data(room_state& room, room_log& log, const waiting_request& 
     room.members.put(user, member, log.rows());
     what.members.emplace_back(member.name);
   }
-  change_conversation(room, log, x, std::move(what));
+  auto seq = store_member_event(room, log, *x.from, std::move(what), room.hides_members());
+  log.answer(x, wire::change{room.id, seq, false});
 }
 
 } // namespace parley::core

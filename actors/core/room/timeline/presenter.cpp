@@ -15,19 +15,44 @@ namespace parley::core {
 
 namespace {
 
-/// Format 9 tells in the timeline who asked, and who was refused, banned or muted. That is for
-/// admins and for the user concerned; the sender of `asked` is who asked.
-void hide_if_private(frame& record, const origin& reader) {
+void remove_sender(wire::message& x) {
+  x.sender = user_of(service_name);
+  x.sender_name = service_name;
+  x.device = {};
+}
+
+/// Returns true if the event names members whom the room hides from this reader. Such an event was
+/// stored before the room had its present type, or by release 0.5.0 or earlier.
+bool names_hidden_members(const room_state& room, const wire::event& x, const origin& reader) {
+  if (x.members.empty() || x.kind == wire::event_kind::offered || room.is_read_by(reader))
+    return false;
+  auto member = room.members.find(reader.user);
+  return member != nullptr && !room.shows_members_to(*member)
+         && (room.hides_member_events() || x.kind == wire::event_kind::data_changed);
+}
+
+/// For a reader without `see_log`. Format 9 tells in the timeline who asked, and who was refused,
+/// banned or muted. That is for admins and for the user concerned; the sender of `asked` is who
+/// asked.
+void hide_if_private(const room_state& room, frame& record, const origin& reader) {
   auto stored = wire::decode_server(record);
   auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
   auto event = message != nullptr ? std::get_if<wire::event>(&message->body) : nullptr;
-  if (event == nullptr || !moderation_log::is_private(event->kind)
-      || std::ranges::count(event->members, reader.name) != 0)
+  if (event == nullptr)
     return;
-  message->sender = user_of(service_name);
-  message->sender_name = service_name;
-  message->device = {};
-  record = tombstone_of(*message, {wire::tombstone_kind::hidden, 0});
+  if (moderation_log::is_private(event->kind)
+      && std::ranges::count(event->members, reader.name) == 0) {
+    remove_sender(*message);
+    record = tombstone_of(*message, {wire::tombstone_kind::hidden, 0});
+  } else if (names_hidden_members(room, *event, reader)) {
+    if (event->kind == wire::event_kind::created) {
+      event->members.clear();
+    } else {
+      *event = {wire::event_kind::members_changed, {}};
+      remove_sender(*message);
+    }
+    record = wire::encode_answer(0, std::move(*message));
+  }
 }
 
 } // namespace
@@ -96,7 +121,7 @@ std::vector<row> presenter::finish(const origin& reader, const std::vector<item>
   size_t bytes = 0;
   for (auto x : items) {
     if (has_secrets)
-      hide_if_private(x.stored.value, reader);
+      hide_if_private(room_, x.stored.value, reader);
     if (x.replies)
       count_replies(room_.view_of(reader), found.results[*x.replies], x.now);
     frame last_edit;
