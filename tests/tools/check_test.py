@@ -19,7 +19,8 @@ TESTS = [ctest.Test("room_test", ("tests/room/a_test.cpp",)), ctest.Test("lint_c
          ctest.Test("rooms_test", ("tests/node/rooms_test.cpp",)), ctest.Test("web_test")]
 RULES = changes.Rules({"lint_cpp": ["*.cpp"]}, {
     "room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"], "*.md": []},
-    slow={"web_*": ["room/deep/web*"], "rooms_test": []})
+    slow={"web_*": ["room/deep/web*"], "rooms_test": []},
+    features={"*/pins.*": ["rooms_test"], "room/deep/pin*": ["web_test"]})
 
 
 def selected(paths, select=changes.select):
@@ -31,6 +32,9 @@ class Selection(unittest.TestCase):
     def test_a_source_selects_its_linters_and_the_tests_of_its_first_rule(self):
         self.assertEqual(selected(["room/a.cpp"]), ["room_test", "lint_cpp", "rooms_test"])
         self.assertEqual(selected(["room/deep/a.hpp"]), ["room_test"])
+
+    def test_a_source_also_selects_the_tests_of_all_its_features(self):
+        self.assertEqual(selected(["room/deep/pins.hpp"]), ["room_test", "rooms_test", "web_test"])
 
     def test_the_source_of_a_test_selects_only_that_test(self):
         self.assertEqual(selected(["tests/room/a_test.cpp"]), ["room_test", "lint_cpp"])
@@ -96,18 +100,34 @@ class ThisTree(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.tests, cls.rules = ctest.tests(), changes.read_rules()
+        cls.by_paths = [*cls.rules.tests.items(), *cls.rules.features.items()]
         cls.paths = subprocess.check_output(
             ["git", "-C", ctest.ROOT, "ls-files", "--cached", "--others", "--exclude-standard"],
             text=True).splitlines()
 
     def test_each_pattern_of_a_rule_matches_something(self):
         named = {*self.rules.linters, *self.rules.slow,
-                 *(x for each in self.rules.tests.values() for x in each)}
+                 *(x for _, each in self.by_paths for x in each)}
         self.assertEqual([x for x in named
                           if not any(changes.is_among(test, [x]) for test in self.tests)], [])
-        patterns = [*map(str.split, self.rules.tests), *self.rules.slow.values()]
+        patterns = [*(x.split() for x, _ in self.by_paths), *self.rules.slow.values()]
         self.assertEqual([x for each in patterns for x in each
                           if not any(changes.matches(path, [x]) for path in self.paths)], [])
+
+    def test_a_source_selects_the_tests_of_its_feature(self):
+        for source, test in [("room/moderation/conversation_end", "conversation_deletion_test"),
+                             ("inbox/erasing/account_erasure", "privacy_requests_test"),
+                             ("inbox/tenants/tenant_keeper_job", "tenant_deletion_test")]:
+            tests = changes.select([f"actors/core/{source}.cpp"], self.tests, self.rules)
+            self.assertIn(test, [x.name for x in tests])
+            self.assertLess(len(tests), len(self.tests) / 10)
+
+    def test_each_test_of_a_node_is_selected_by_a_source_of_the_product(self):
+        named = [*self.rules.slow, *(x for patterns, each in self.by_paths for x in each
+                                     if not patterns.startswith(("tests/", "docs/")))]
+        self.assertEqual([x.name for x in self.tests
+                          if x.files and x.files[0].startswith("tests/node/")
+                          and not changes.is_among(x, named)], [])
 
     def test_each_file_of_tests_is_run_by_one_test(self):
         run = {path for x in self.tests for path in x.files}

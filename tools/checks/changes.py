@@ -20,6 +20,7 @@ class Rules(NamedTuple):
     linters: dict[str, list[str]]  # Paths, by linter.
     tests: dict[str, list[str]]  # Tests, by paths.
     slow: dict[str, list[str]]  # Paths, by test.
+    features: dict[str, list[str]]  # Further tests, by paths.
 
 
 Selection = Callable[[Sequence[str] | None, Sequence[Test], Rules], list[Test]]
@@ -37,6 +38,10 @@ def is_among(test: Test, patterns: Sequence[str]) -> bool:
     return any(matches(x, patterns) for x in (test.name, *test.files))
 
 
+def entries_for(path: str, table: dict[str, list[str]]) -> list[list[str]]:
+    return [x for patterns, x in table.items() if matches(path, patterns.split())]
+
+
 def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> list[Test]:
     """Returns all tests if the paths are not known, or if one of them has no rule."""
     if paths is None:
@@ -46,11 +51,11 @@ def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> 
               if any(matches(path, covered) for path in paths)]
     for path in paths:
         own = [x.name for x in tests if path in x.files]
-        ruled = [x for patterns, x in rules.tests.items() if matches(path, patterns.split())]
+        ruled = entries_for(path, rules.tests)
         if not own and not ruled:
             print(f"check: tools/checks/changes.toml has no rule for {path}, so everything runs")
             return list(tests)
-        wanted += own or ruled[0]
+        wanted += own or sum(entries_for(path, rules.features), ruled[0])
     return [x for x in tests if is_among(x, wanted)]
 
 
