@@ -59,9 +59,14 @@ class Effects(OneNode):
         return [x.name for x in users if x.name in seen]
 
     def test_no_event_names_a_hidden_member(self) -> None:
-        room = self.typed_room({"name": "member", "can": ["leave"]}, {"name": "aide", "can": []},
-                               hide_member_events=True)
+        room = self.room_of(self.owner, self.bob, access="open", history="shared")
+        kind = unique("type")
+        self.does(self.key, f"PUT room-types/{kind}", {
+            "roles": [{"name": "member", "can": ["leave"]}, {"name": "aide", "can": []}],
+            "hide_member_events": True})
+        self.does(self.north, f"PATCH rooms/{room}", {"type": kind})
         phone = self.stream(self.ada.token)
+        self.does(self.ada.token, f"PUT rooms/{room}/members/me")
         guest, asker = self.user_in(self.north), self.user_in(self.north)
         of_bob, at = f"rooms/{room}/members/{self.bob.id}", f"rooms/{room}"
         for token, route, body in [
@@ -83,7 +88,7 @@ class Effects(OneNode):
                 (self.north, f"PATCH {at}", {"managed": True})]:
             self.does(token, route, body)
         self.assertEqual(self.names_seen_by_ada(room, phone, self.bob, guest, asker), [])
-        log = self.does(self.north, f"GET {at}/log")["entries"]
+        log = self.does(self.north, f"GET {at}/log")["messages"]
         self.assertIn(("data_changed", [self.bob.name]),
                       [(x["event_kind"], x.get("members")) for x in log])
 
