@@ -1,5 +1,6 @@
 #include "schema/limits/operators.hpp"
 #include "tests/actors/admin_fixture.hpp"
+#include "tests/support/spawn_lambda.hpp"
 
 using namespace parley;
 
@@ -211,10 +212,11 @@ BOOST_AUTO_TEST_CASE(what_dozes_is_let_go_at_once) {
 
 BOOST_AUTO_TEST_CASE(begins_one_backup_at_a_time_and_tells_how_it_stands) {
   std::vector<std::string> wanted;
-  endpoint->archiver = system.spawn([&wanted]() -> archiver_actor::behavior_type {
+  auto record = [&wanted](auto) -> archiver_actor::behavior_type {
     return {[&wanted](const make_backup& x) { wanted.push_back(x.directory); }, [](merge_files) {},
             [](tick) {}};
-  });
+  };
+  endpoint->archiver = testing::spawn_lambda<archiver_actor::pointer>(system, record);
   guests.push_back(caf::actor_cast<caf::actor>(endpoint->archiver));
   auto hdl = enter();
   using state = admin::backup_status::state;

@@ -2,6 +2,7 @@
 
 #include "schema/identity.hpp"
 #include "schema/limits/engine.hpp"
+#include "tests/support/spawn_lambda.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -14,9 +15,10 @@ namespace {
 struct journal_fixture : node_fixture {
   std::vector<committed> answers;
 
-  writer_actor writer = system.spawn([this]() -> writer_actor::behavior_type {
-    return {[this](const committed& x) { answers.push_back(x); }};
-  });
+  writer_actor writer = testing::spawn_lambda<writer_actor::pointer>(
+    system, [this](auto) -> writer_actor::behavior_type {
+      return {[this](const committed& x) { answers.push_back(x); }};
+    });
 
   void append_row(uint64_t writer_number, uint64_t number, uint64_t epoch = 1,
                   bool droppable = false) {

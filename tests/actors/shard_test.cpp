@@ -8,6 +8,7 @@
 #include "schema/limits/rooms.hpp"
 #include "schema/rows/message_row.hpp"
 #include "tests/support/callers.hpp"
+#include "tests/support/spawn_lambda.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -89,7 +90,7 @@ struct two_nodes : shard_fixture {
         [](const command&) {},
       };
     };
-    dir->peers.set(other, system.spawn(listen), 0);
+    dir->peers.set(other, testing::spawn_lambda<peer_actor::pointer>(system, listen), 0);
   }
 };
 

@@ -8,6 +8,7 @@
 #include "actors/core/cluster/membership.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "schema/limits/raft.hpp"
+#include "tests/support/spawn_lambda.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -106,12 +107,12 @@ public:
 
   /// What is said to `other` gets there.
   void meet(const member& other) {
-    auto cable = system.spawn(
-      [to = other.exchange_](exchange_actor::pointer) -> exchange_actor::behavior_type {
+    auto cable = testing::spawn_lambda<exchange_actor::pointer>(
+      system, [to = other.exchange_](auto) -> exchange_actor::behavior_type {
         return {[to](std::string& bytes) { caf::anon_send(to, std::move(bytes)); }};
       });
-    auto finds_it =
-      system.spawn([cable](connector_actor::pointer) -> connector_actor::behavior_type {
+    auto finds_it = testing::spawn_lambda<connector_actor::pointer>(
+      system, [cable](auto) -> connector_actor::behavior_type {
         return {[cable](const peer_actor& asker) { caf::anon_send(asker, cable); },
                 [](const address&) {}};
       });

@@ -31,6 +31,9 @@ add_link_options(LINKER:--compress-debug-sections=zlib)
 # Compiles faster, for code that is no part of parleyd. GCC then mistakes optionals for uninitialized.
 set(LESS_OPTIMIZED $<$<CONFIG:RelWithDebInfo>:-O1> $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 
+# Bounds checks in the standard library's containers, spans and optionals.
+add_compile_definitions(_GLIBCXX_ASSERTIONS)
+
 # With ccache, a second worktree takes the objects of the first. Their paths must not differ.
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)

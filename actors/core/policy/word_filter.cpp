@@ -156,7 +156,7 @@ void word_filter::add(std::string_view lines, wire::word_action action) {
 }
 
 /// Returns the slot that has the hash, or else the empty one that would get it.
-size_t word_filter::slot_of(uint64_t hash) const noexcept {
+inline size_t word_filter::slot_of(uint64_t hash) const noexcept {
   auto at = hash >> shift_;
   while (slots_[at] != 0 && (slots_[at] ^ hash) > all_marks)
     at = (at + 1) & (slots_.size() - 1);

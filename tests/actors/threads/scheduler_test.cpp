@@ -1,6 +1,7 @@
 #include "actors/threads/scheduled.hpp"
 #include "tests/actors/threads/job.hpp"
 #include "tests/actors/threads/system.hpp"
+#include "tests/support/spawn_lambda.hpp"
 
 #include <caf/all.hpp>
 
@@ -107,7 +108,7 @@ BOOST_AUTO_TEST_CASE(an_actor_may_end_when_the_clock_drops_the_last_reference_to
   scheduled_system x{1, 1};
   caf::scoped_actor self{x.system};
   {
-    auto ended = x.system.spawn([](caf::event_based_actor* own) {
+    auto ended = parley::testing::spawn_lambda<caf::event_based_actor*>(x.system, [](auto own) {
       own->delayed_send(own, 1ms, 1);
       return caf::behavior{[](int) {}};
     });
