@@ -28,6 +28,7 @@ struct admin_endpoint {
   std::vector<listener_actor> listeners;
 
   std::string version;                    ///< Of the program.
+  std::string client_address;             ///< HOST:PORT of --listen.
   uint64_t starts = 0;                    ///< How often the store was started.
   std::chrono::microseconds started_at{}; ///< By the steady clock.
 

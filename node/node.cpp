@@ -82,8 +82,7 @@ std::string advertised(const node_options& options, uint16_t port) {
     return options.advertise;
   if (options.host == "0.0.0.0" || options.host == "::")
     return {};
-  auto host = options.host.find(':') == std::string::npos ? options.host : "[" + options.host + "]";
-  return host + ":" + std::to_string(port);
+  return to_text(address{options.host, port});
 }
 
 /// Where browsers find it; empty if that is not known.

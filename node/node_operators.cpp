@@ -71,6 +71,7 @@ void node::make_admin_endpoint(const node_options& options) {
   endpoint_->dir = dir_;
   endpoint_->listeners = clients_.listeners();
   endpoint_->version = version;
+  endpoint_->client_address = to_text(address{options.host, port()});
   endpoint_->starts = epoch_;
   endpoint_->started_at = std::chrono::duration_cast<std::chrono::microseconds>(
     std::chrono::steady_clock::now().time_since_epoch());

@@ -33,6 +33,11 @@ std::optional<address> split(std::string_view text, uint16_t port_if_none) {
 
 } // namespace
 
+std::string to_text(const address& x) {
+  auto host = x.host.find(':') == std::string::npos ? x.host : "[" + x.host + "]";
+  return host + ":" + std::to_string(x.port);
+}
+
 std::optional<address> parse_address(std::string_view text, uint16_t port_if_none) {
   auto result = split(text, port_if_none);
   return result && result->port != 0 ? result : std::nullopt;

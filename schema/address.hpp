@@ -20,6 +20,9 @@ struct address {
 inline constexpr uint16_t client_port = 7710;
 inline constexpr uint16_t admin_port = 7711;
 
+/// Returns HOST:PORT, or [IPV6]:PORT.
+std::string to_text(const address& x);
+
 /// Reads where to connect to, HOST:PORT or [IPV6]:PORT, and a host alone if there
 /// is a `port_if_none`; nothing if it is none of them.
 std::optional<address> parse_address(std::string_view text, uint16_t port_if_none = 0);

@@ -700,6 +700,8 @@ struct AdminReply $variant("body") $otherwise("unknown") {
     # The reason that /readyz gives; empty: the node is ready.
     warnings @11 :List(Text) $sparse;
     # What an operator should mend or decide, a sentence each.
+    clientAddress @12 :Text $sparse;
+    # HOST:PORT of --listen. Nodes before 0.6.0 leave it out.
   }
 
   struct Store {

@@ -241,6 +241,7 @@ struct node_status {
   std::vector<shard_status> shards;    ///< By number.
   std::string not_ready{};             ///< Empty: the node is ready.
   std::vector<std::string> warnings{}; ///< Each tells an operator what to mend or decide.
+  std::string client_address{};        ///< HOST:PORT of --listen. Empty from nodes before 0.6.0.
 };
 
 struct draining {

@@ -151,6 +151,7 @@ void admin_query_state::add(const store_report& x) {
 void admin_query_state::show_status() {
   using namespace std::chrono;
   status_.version = endpoint_->version;
+  status_.client_address = endpoint_->client_address;
   status_.node = dir_->self;
   status_.starts = endpoint_->starts;
   status_.uptime_ms =

@@ -17,11 +17,6 @@ constexpr std::string_view extension = ".token";
 /// Addresses of one deployment; those that are named later have to prove themselves.
 constexpr size_t most_nodes = 256;
 
-std::string to_text(const address& x) {
-  auto host = x.host.find(':') == std::string::npos ? x.host : "[" + x.host + "]";
-  return host + ":" + std::to_string(x.port);
-}
-
 bool contains(const std::vector<address>& all, const address& x) {
   return std::find(all.begin(), all.end(), x) != all.end();
 }

@@ -301,6 +301,17 @@ class SharedNode(Transfers):
         said = self.imports(lines, "--key-file", "admin.key", key="", status=1).stderr
         self.assertIn("does not prove", said)
 
+    def test_without_connect_it_uses_the_node_of_the_admin_address(self) -> None:
+        app_id = f"id:{unique('person')}"
+        self.node.ctl("import", self.write([user(app_id)]))
+        self.does(self.key, f"GET users/{app_id}")
+        without_admin_key = subprocess.run(
+            [os.path.join(BIN, "parleyctl"), "--node", self.node.admin, "--key-file", "missing",
+             "export"], env=os.environ | {"PARLEY_API_KEY": self.key}, capture_output=True,
+            text=True, check=False)
+        self.assertEqual(without_admin_key.returncode, 1)
+        self.assertIn("give it with --connect", without_admin_key.stderr)
+
     def test_without_a_node_the_status_is_3(self) -> None:
         with socket.socket() as nobody:
             nobody.bind(("127.0.0.1", 0))

@@ -21,8 +21,7 @@ struct probe {
       return fail(bad_usage, "--http: " + at + " is not a valid HOST:PORT");
     if (how.node_text != options{}.node_text && at == probe{}.at)
       warn("health ignores --node, and asks " + at + "; name another node with --http");
-    auto host = node->host.find(':') == std::string::npos ? node->host : "[" + node->host + "]";
-    auto origin = (how.trust ? "https://" : "http://") + host + ":" + std::to_string(node->port);
+    auto origin = (how.trust ? "https://" : "http://") + to_text(*node);
     auto path = all ? "/readyz?all" : ready ? "/readyz" : "/healthz";
     auto answer =
       send_probe({.url = origin + path, .timeout = how.timeout, .ca_file = how.authority});

@@ -3,6 +3,7 @@
 #include "schema/command.hpp"
 #include "schema/identity.hpp"
 #include "tools/client/secret_file.hpp"
+#include "tools/parleyctl/ask.hpp"
 #include "tools/parleyctl/console.hpp"
 
 #include <cstdlib>
@@ -36,6 +37,34 @@ void take_service_token(const std::filesystem::path& file, const std::string& ad
   out.token = *token;
 }
 
+bool is_local_host(std::string_view host) {
+  return host == "localhost" || host == "::1" || host.starts_with("127.");
+}
+
+/// Asks the node of --node where it listens for clients.
+address client_address_of(const options& how) {
+  auto unknown = [&how](exit_status status, const std::string& why) {
+    return command_failed{status, "cannot find the client address of " + how.node_text + ": " + why
+                                    + "; give it with --connect"};
+  };
+  std::string key;
+  if (auto read = read_admin_key(how, key); !read.ok())
+    throw unknown(failed, read.text);
+  auto here = how;
+  here.at.reset();
+  auto said = admin_connection{here, key}.ask(admin::ask_status{});
+  if (said.status != done)
+    throw unknown(said.status, said.text);
+  auto status = std::get_if<admin::node_status>(&said.body);
+  auto result = status != nullptr ? parse_address(status->client_address) : std::nullopt;
+  if (!result)
+    throw unknown(failed, "nodes before 0.6.0 do not report it");
+  auto is_wildcard = result->host == "0.0.0.0" || result->host == "::";
+  if (is_wildcard || (is_local_host(result->host) && !is_local_host(how.node.host)))
+    result->host = how.node.host;
+  return *result;
+}
+
 } // namespace
 
 node_access read_access(const access_options& given, const options& how, bool takes_token) {
@@ -63,6 +92,10 @@ node_access read_access(const access_options& given, const options& how, bool ta
     throw command_failed{
       bad_usage, "this needs an API key with the scopes users, rooms and read in " + sources};
   }
+  auto is_default_node =
+    how.node.port == admin_port && (how.node.host == "127.0.0.1" || how.node.host == "localhost");
+  if (!given.has_connect && !is_default_node)
+    result.nodes = {client_address_of(how)};
   return result;
 }
 

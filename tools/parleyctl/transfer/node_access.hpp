@@ -19,6 +19,7 @@ inline constexpr auto api_key_variable = "PARLEY_API_KEY";
 /// The options for the client port. The command line never has a secret itself.
 struct access_options {
   client::connect_options connect;
+  bool has_connect = false; ///< Without --connect, the node of --node names its client address.
   std::filesystem::path api_key_file;
   std::filesystem::path service_token_file;
   std::string tenant;

@@ -17,6 +17,11 @@ constexpr auto tenant_help = "Works in this tenant; by default in that of the AP
 /// Admin frames are too small for messages, so these commands use the client port.
 CLI::Option* add_client_access(CLI::App& to, transfer::access_options& out, const char* scopes) {
   out.connect.add_to(to);
+  to.get_option("--connect")
+    ->description("Client addresses, HOST:PORT[,HOST:PORT...], with ws:// or wss:// for WebSocket; "
+                  "by default that of the node of --node")
+    ->default_str("")
+    ->each([&out](const std::string&) { out.has_connect = true; });
   add_time(to, "--retry-for", out.retry_for, "How long to retry a failing request; by default 60s");
   return to
     .add_option("--api-key-file", out.api_key_file,
