@@ -414,7 +414,8 @@ void session::write(parcel& x) {
     if (is_answer && !attempts_.empty() && waits_for_audit(item))
       continue;
     auto asked_at = is_answer ? credit_.give_back(item.request) : std::nullopt;
-    auto wanted = is_answer ? asked_at.has_value() : phase_ == phase::logged_in;
+    auto needs_no_credit = !is_answer || (!asked_at && outcome_of(item.bytes) == ec::bad_ack);
+    auto wanted = needs_no_credit ? phase_ == phase::logged_in : asked_at.has_value();
     if (!wanted || (x.live && is_dropped(item.bytes)))
       continue;
     if (asked_at) {

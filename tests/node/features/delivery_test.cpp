@@ -193,6 +193,7 @@ BOOST_AUTO_TEST_CASE(an_ack_of_what_was_never_sent_moves_nothing) {
   BOOST_TEST(bob.push<wire::error>()->code == ec::bad_ack);
   bob.ack({1, 2}, 1);
   BOOST_TEST(bob.push<wire::error>()->code == ec::bad_ack);
+  BOOST_TEST(bob.refusal(wire::ack{{{ada.with("bob"), 2}}}) == ec::bad_ack); // With an id.
   bob.reconnect(node);
   BOOST_TEST(bob.message()->seq == 1u);
   ada.text_stored("bob", "2");

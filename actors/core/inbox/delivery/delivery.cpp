@@ -250,9 +250,11 @@ void delivery::decide(const waiting_request& x, const wire::ack& body) {
   auto from = state_.device_of(x.from->session);
   if (from == nullptr || !from->cursors_loaded)
     return; // Taken back: what it acknowledges comes again.
+  auto is_valid = true;
   for (auto& at : body.cursors)
-    if (!acknowledge(*from, at))
-      io_.refuse(x, ec::bad_ack);
+    is_valid &= acknowledge(*from, at);
+  if (!is_valid)
+    io_.refuse(x, ec::bad_ack);
   go_back(*from, from->window.take_lost(limits::resend_after));
   catch_up(*from);
   people_.show_unsaid(*from);
