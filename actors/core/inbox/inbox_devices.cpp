@@ -237,6 +237,8 @@ void inbox::on(const unsure& x) {
 }
 
 void inbox::on(const pulse& x) {
+  if (failed()) // Its state may have changes that were not stored.
+    return;
   if (x.from->quiet)
     return quiet_.check_again(*x.from);
   if (state_.account && has_token_ended(*state_.account, x.from->token))

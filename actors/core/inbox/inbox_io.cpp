@@ -200,13 +200,14 @@ void inbox_io::refuse(const waiting_request& x, const complaint& why) {
 
 void inbox_io::take(const committed& x) {
   durable_ = std::max(durable_, x.upto);
-  while (!concerned_.empty() && concerned_.front().append <= x.upto)
-    concerned_.pop_front();
   while (!in_flight_.empty() && in_flight_.front().first <= x.upto) {
     auto then = std::move(in_flight_.front().second);
     in_flight_.pop_front();
     then();
   }
+  // A continuation may have added a request whose empty commit has completed already.
+  while (!concerned_.empty() && concerned_.front().append <= x.upto)
+    concerned_.pop_front();
 }
 
 void inbox_io::take(const rows& x) {
