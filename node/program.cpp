@@ -1,5 +1,6 @@
 #include "node/program.hpp"
 
+#include "actors/assertions.hpp"
 #include "actors/log.hpp"
 #include "node/dev/dev_start.hpp"
 #include "node/dev/scratch_directory.hpp"
@@ -137,6 +138,8 @@ int run_parleyd(int argc, char** argv) {
   }
   if (auto opened = open_log(options); !opened.ok())
     give_up(opened);
+  auto is_tested = std::getenv("PARLEY_FATAL_ASSERTIONS") != nullptr;
+  set_assertion_handler(is_tested ? end_process_on_assertion : isolate_assertion);
   std::unique_ptr<parley::node> node;
   // Tools that start one founder after the other wait for the addresses, or for the notification.
   auto has_waited = false;

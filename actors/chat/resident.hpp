@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/assertions.hpp"
 #include "actors/carry.hpp"
 #include "actors/trace.hpp"
 
@@ -51,7 +52,8 @@ struct resident_state {
       core->run_in_cluster(!dir->replicas.empty());
     auto out = begin();
     auto now = now_of(self, *dir);
-    core->start(now, out);
+    if (!run_isolated([&] { core->start(now, out); }))
+      return crash();
     carry_out(std::move(out), now);
   }
 
@@ -75,7 +77,8 @@ struct resident_state {
     auto slow = false;
     if constexpr (std::is_same_v<Event, inbox_event>)
       slow = is_slow(x);
-    core->step(std::forward<Event>(x), now, out);
+    if (!run_isolated([&] { core->step(std::forward<Event>(x), now, out); }))
+      return crash();
     for (auto& y : out.parcels)
       y.slow = slow;
     if (was_well && core->failed())
@@ -89,6 +92,11 @@ struct resident_state {
   pointer self;
 
 private:
+  /// The shard fences this writer, and the next event loads the durable state again.
+  void crash() {
+    self->quit(caf::sec::runtime_error);
+  }
+
   /// What nodes have agreed on may have changed, and the webhooks.
   void follow_rules() {
     if constexpr (requires { core->rule(room_rules{}); }) {

@@ -148,6 +148,8 @@ void shard_state::done(const Done& x) {
 void shard_state::crashed(const caf::actor_addr& who) {
   using kind = core::shard<shard_host>::kind;
   auto what = core->crashed([&who](const auto& x) { return x.address() == who; });
+  if (what != kind::none)
+    host.dir->meters.add(counted::crashes);
   if (what == kind::room)
     log::error("event=room-crashed shard={}", host.id.value);
   else if (what == kind::inbox)

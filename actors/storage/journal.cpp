@@ -5,6 +5,7 @@
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/trace.hpp"
 #include "persistence/backup/changed_keys.hpp"
+#include "schema/assertion.hpp"
 #include "schema/limits/engine.hpp"
 
 #include <caf/actor_cast.hpp>
@@ -41,6 +42,7 @@ void journal_state::add(append& x) {
   batch_bytes_ += x.what.bytes;
   (x.behind ? behind_ : batch_).push_back(std::move(x.what));
   auto& progress = writers_[x.writer];
+  PARLEY_ASSERT(x.number > progress.upto); // One answer confirms all earlier appends.
   if (!x.lazy)
     progress.who = std::move(sender);
   progress.upto = x.number;

@@ -30,6 +30,12 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} fails"
           description: "Read the errors in the node's log and in `dmesg`. Repair or replace the disk. See docs/operate/trouble.md#disk-errors."
+      - alert: ParleyActorCrashed
+        expr: increase(parley_actor_crashes_total[10m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "a room or an inbox crashed at {{ $labels.instance }}"
+          description: "This is a bug in Parley. Report it with the errors in the node's log, such as `event=assertion-failed`. See docs/operate/trouble.md#failed-assertions."
       - alert: ParleyDiskFillsUp
         expr: predict_linear(parley_store_free_bytes[6h], 2 * 86400) < 0 or predict_linear(parley_store_free_inodes[6h], 2 * 86400) < 0
         for: 1h

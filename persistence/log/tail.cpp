@@ -1,5 +1,7 @@
 #include "persistence/log/tail.hpp"
 
+#include "schema/assertion.hpp"
+
 #include <algorithm>
 #include <bit>
 #include <cstring>
@@ -65,6 +67,7 @@ void tail::add(const row& x) {
 
 /// A large row gets a block of its own, so that little of a block is left unused.
 void* tail::allocate(size_t bytes) {
+  PARLEY_ASSERT(bytes % frame::word == 0);
   auto new_block = [this](size_t size) {
     return blocks_.emplace_back(std::make_unique_for_overwrite<std::byte[]>(size)).get();
   };

@@ -2,6 +2,7 @@
 
 #include "persistence/raft/configuration.hpp"
 #include "persistence/store.hpp"
+#include "schema/assertion.hpp"
 #include "schema/limits/raft.hpp"
 
 #include <algorithm>
@@ -122,6 +123,7 @@ snapshot_mark entry_log::mark_at(index_t index) const {
 }
 
 void entry_log::set_mark(snapshot_mark x, index_t needed) {
+  PARLEY_ASSERT(x.last_index <= last_);
   mark_ = std::move(x);
   configurations_.erase(configurations_.begin(), configurations_.find(mark_.configuration_index));
   find_dispensable();

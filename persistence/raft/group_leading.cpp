@@ -1,6 +1,7 @@
 #include "persistence/raft/group.hpp"
 
 #include "persistence/raft/configuration.hpp"
+#include "schema/assertion.hpp"
 #include "schema/limits/raft.hpp"
 
 #include <algorithm>
@@ -56,6 +57,7 @@ bool group::serves() const {
 }
 
 index_t group::submit(entry_kind kind, std::string_view data) {
+  PARLEY_ASSERT(leading_);
   log_entry entry{term(), kind, data};
   library_.submit(entry);
   log_.append(entry);

@@ -1,5 +1,7 @@
 #include "persistence/raft/outlet.hpp"
 
+#include "schema/assertion.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -24,6 +26,7 @@ void outlet::hold_letters() {
 }
 
 void outlet::written(uint64_t number) {
+  PARLEY_ASSERT(number <= writes_);
   durable_ = std::max(durable_, number);
 }
 

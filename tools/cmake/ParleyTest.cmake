@@ -52,7 +52,8 @@ function(parley_check NAME)
   endif()
 
   set(SCRIPT "#!/bin/sh\n")
-  foreach(SETTING PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${T_ENVIRONMENT})
+  foreach(SETTING PARLEY_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} PARLEY_FATAL_ASSERTIONS=yes
+      ${T_ENVIRONMENT})
     string(APPEND SCRIPT "export \"${SETTING}\"\n")
   endforeach()
   list(TRANSFORM T_COMMAND REPLACE ".+" "'\\0'")

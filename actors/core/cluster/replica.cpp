@@ -1,6 +1,7 @@
 #include "actors/core/cluster/replica.hpp"
 
 #include "persistence/raft/rows.hpp"
+#include "schema/assertion.hpp"
 #include "schema/limits/engine.hpp"
 #include "schema/limits/raft.hpp"
 #include "schema/limits/zones.hpp"
@@ -242,6 +243,7 @@ void replica::reachable(node_id peer, bool yes, raft::moment now, replica_action
 void replica::step(const committed& x, raft::moment now, replica_actions& out) {
   now_ = now;
   out_ = &out;
+  PARLEY_ASSERT(x.upto <= appends_);
   if (x.code != ec::none)
     return fail("the journal cannot write: " + std::string{text_of(x.code)});
   uint64_t write = 0;

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/inbox_io.hpp"
 
+#include "schema/assertion.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
@@ -199,6 +200,7 @@ void inbox_io::refuse(const waiting_request& x, const complaint& why) {
 // -- what follows ---------------------------------------------------------------------------
 
 void inbox_io::take(const committed& x) {
+  PARLEY_ASSERT(x.upto <= appends_);
   durable_ = std::max(durable_, x.upto);
   while (!in_flight_.empty() && in_flight_.front().first <= x.upto) {
     auto then = std::move(in_flight_.front().second);

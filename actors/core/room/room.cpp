@@ -5,6 +5,7 @@
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/room/room_access.hpp"
 #include "actors/core/room/size_limits.hpp"
+#include "schema/assertion.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
@@ -118,6 +119,7 @@ void room::step(room_event event, moment now, actions& out) {
 }
 
 void room::step(const committed& event, moment now, actions& out) {
+  PARLEY_ASSERT(event.upto <= log_.last());
   state_.now = now;
   state_.out = &out;
   untold news;
@@ -146,6 +148,7 @@ void room::step(const rows& event, moment now, actions& out) {
 
 /// Goes on with what is durable, and then with what came before that was known.
 void room::load(const rows& found) {
+  PARLEY_ASSERT(!loaded_);
   auto& conversation = state_.conversation;
   for (auto& x : found.results[0])
     conversation = record::decode<record::conversation>(x.value.bytes());
@@ -619,6 +622,7 @@ void room::release(pending_append& done, untold& news) {
   news.bytes += done.bytes_to_come;
   out.count(counted::stored, done.messages.size());
   for (auto& x : done.messages) {
+    PARLEY_ASSERT(x.seq == state_.committed_head + 1);
     state_.committed_head = x.seq;
     state_.committed_ordinal = x.ordinal;
     if (out.traces())

@@ -26,6 +26,7 @@ enum class counted : uint8_t {
   pushed_again,
   batches,
   appends,
+  crashes,
   kinds ///< Nothing that is counted; their number.
 };
 
@@ -59,6 +60,7 @@ inline constexpr std::array<counted_name, static_cast<size_t>(counted::kinds)> c
   {"messages_pushed_again", "Times that a device did not acknowledge in time."},
   {"journal_batches", "Batches that the journal wrote, each with one sync."},
   {"journal_appends", "Appends of rooms, inboxes and outbox relays that the journal wrote."},
+  {"actor_crashes", "Rooms and inboxes that crashed, for example on a failed assertion."},
 }};
 
 inline constexpr std::array<std::string_view, static_cast<size_t>(stage::stages)> stage_names{

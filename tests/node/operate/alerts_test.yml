@@ -8,6 +8,7 @@ tests:
       - {series: 'parley_ready{instance="a"}', values: '1 0x200'}
       - {series: 'parley_store_writable{instance="a"}', values: '1 0x200'}
       - {series: 'parley_store_errors_total{instance="a"}', values: '0+1x200'}
+      - {series: 'parley_actor_crashes_total{instance="a"}', values: '0+1x200'}
       - {series: 'parley_store_free_bytes{instance="a"}', values: '200000-100x200'}
       - {series: 'parley_stage_duration_seconds_bucket{instance="a", stage="answer", le="1"}', values: '0x200'}
       - {series: 'parley_stage_duration_seconds_bucket{instance="a", stage="answer", le="2"}', values: '0+60x200'}
@@ -48,6 +49,7 @@ tests:
           - {labels: '{alertname="ParleyNotReady"}', value: 1}
           - {labels: '{alertname="ParleyCannotWrite"}', value: 1}
           - {labels: '{alertname="ParleyDiskFails"}', value: 1}
+          - {labels: '{alertname="ParleyActorCrashed"}', value: 1}
           - {labels: '{alertname="ParleyDiskFillsUp"}', value: 1}
           - {labels: '{alertname="ParleyAnswersSlowly"}', value: 1}
           - {labels: '{alertname="ParleyOverloaded"}', value: 1}

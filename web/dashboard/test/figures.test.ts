@@ -77,6 +77,7 @@ test("each alert fires in the page for its own trouble, and for no other", () =>
     ParleyNotReady: firing({ parley_ready: 0 }),
     ParleyCannotWrite: firing({ parley_store_writable: 0 }),
     ParleyDiskFails: grown({ parley_requests_refused_total: { storage_failed: 1 } }, 9),
+    ParleyActorCrashed: grown({ parley_actor_crashes_total: 1 }, 9),
     ParleyDiskFillsUp: firing({}, [free(now - 300e6, 110), free(now, 100)]),
     ParleyAnswersSlowly: grown({ parley_stage_duration_seconds: { answer: { 1e6: 0, 2e6: 100 } } }),
     ParleyOverloaded: grown({ parley_requests_refused_total: { overloaded: 6, no_credit: 6 } }),

@@ -2,6 +2,7 @@
 
 #include "actors/core/net/backoff.hpp"
 #include "actors/core/timeline/present.hpp"
+#include "schema/assertion.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -197,8 +198,9 @@ void delivery::catch_up(online_device& to) {
     if (auto most = to.who->max_backlog;
         most != 0 && p.acked == p.sent && known.last_visible() >= from + most)
       from = p.skip_to = known.last_visible();
-    auto stay = *stay_at_or_after(known.box, from);
-    auto end = stay.last == 0 ? known.visible_head() : std::min(stay.last, known.visible_head());
+    auto stay = stay_at_or_after(known.box, from);
+    PARLEY_ASSERT(stay);
+    auto end = stay->last == 0 ? known.visible_head() : std::min(stay->last, known.visible_head());
     to.reading = id;
     // With small pages, a device would never reach the head of a busy conversation.
     auto bytes =

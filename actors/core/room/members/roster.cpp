@@ -1,6 +1,7 @@
 #include "actors/core/room/members/roster.hpp"
 
 #include "actors/core/timeline/recent_revisions.hpp"
+#include "schema/assertion.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -53,6 +54,7 @@ void roster::erase(user_id user, effect& rows) {
 
 void roster::appoint(user_id user, wire::room_role role, effect& rows, std::string_view app_role) {
   auto member = members_.at(user);
+  PARLEY_ASSERT(member.left == 0);
   member.owner = role == wire::room_role::owner;
   member.admin = role == wire::room_role::admin && app_role.empty();
   member.app_role = app_role;

@@ -3,6 +3,7 @@
 #include "actors/core/timeline/recent_revisions.hpp"
 #include "actors/core/timeline/retention.hpp"
 #include "actors/core/timeline/usage_rows.hpp"
+#include "schema/assertion.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -45,6 +46,7 @@ pending_append& room_log::building() {
 
 stored_message& room_log::store(const origin& from, uint64_t counter,
                                 decltype(wire::message::body) body, time_us at, shown_in where) {
+  PARLEY_ASSERT(room_.conversation);
   auto& pending = building();
   auto is_message = std::holds_alternative<wire::content>(body);
   room_.ordinal += is_message && where <= shown_in::late;
@@ -161,6 +163,7 @@ void room_log::tell_webhooks(event_type type, std::string_view user, facts what,
 }
 
 frame room_log::take_answer() {
+  PARLEY_ASSERT(building_ && !building_->answers.empty());
   auto& parcels = building().answers;
   auto result = std::move(parcels.back().frames.back().bytes);
   parcels.back().frames.pop_back();
@@ -255,6 +258,7 @@ time_us room_log::put_expiry(user_id user) {
 }
 
 void room_log::put_outbox(outbox_added news) {
+  PARLEY_ASSERT(news.row.conversation == room_.id && news.row.version != 0);
   if (!news.row.members.empty() && room_.conversation) {
     news.row.tags = room_.conversation->tags;
     news.row.picture = room_.conversation->picture;

@@ -66,6 +66,13 @@ export const rules: Record<string, Rule> = {
     advice: "Read the errors in the node's log and in `dmesg`. Repair or replace the disk.",
     page: "trouble.md#disk-errors",
   },
+  ParleyActorCrashed: {
+    when: grows(["actor_crashes_total"], 10), severity: "ticket",
+    summary: "a room or an inbox crashed at {{ $labels.instance }}",
+    text: "a room or an inbox crashed",
+    advice: "This is a bug in Parley. Report it with the errors in the node's log, such as `event=assertion-failed`.",
+    page: "trouble.md#failed-assertions",
+  },
   ParleyDiskFillsUp: {
     when: diskFullWithin(2), for: "1h", severity: "ticket",
     summary: "the disk of {{ $labels.instance }} is full within two days",
