@@ -267,6 +267,7 @@ private:
 
   template <class Ptr>
   void carry_out(const Ptr& x, actions&& out) {
+    x->core.check_invariants();
     if (x->core.failed())
       tell_shard(x, [writer = x->writer](auto& shard) { shard.failed(writer); });
     node_.carry(name_of(x->writer), x->writer, std::move(out));
@@ -282,6 +283,7 @@ private:
   }
 
   void carry_out(const relay& x, actions&& out) {
+    x->core.check_invariants();
     node_.carry(name_of(x->writer), x->writer, std::move(out));
     auto next = x->core.next_deadline();
     if (next >= x->armed)

@@ -161,6 +161,9 @@ public:
     return group_ ? &*group_ : nullptr;
   }
 
+  /// Asserts what must be true between two steps. Only tests call it.
+  void check_invariants() const;
+
 private:
   /// What becomes one entry, and who waits for it.
   struct batch {

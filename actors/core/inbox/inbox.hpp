@@ -148,6 +148,9 @@ public:
   /// Pushes that devices have not acknowledged.
   size_t open() const noexcept;
 
+  /// Asserts what must be true between two steps. Only tests call it.
+  void check_invariants() const;
+
 private:
   /// The parts that plain messages do not need. They are allocated together, on first use.
   struct rare_parts {

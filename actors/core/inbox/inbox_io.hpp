@@ -126,6 +126,8 @@ public:
     return in_flight_.empty() && loads_.empty() && hashes_->empty();
   }
 
+  void check_invariants() const;
+
 private:
   struct concerned {
     uint64_t append = 0;

@@ -125,6 +125,9 @@ public:
     return backlog_.size() + log_.in_flight() + (responses_.is_holding() ? 1 : 0);
   }
 
+  /// Asserts what must be true between two steps. Only tests call it.
+  void check_invariants() const;
+
 private:
   /// The parts that plain messages do not need. They are allocated together, on first use.
   struct rare_parts {

@@ -46,6 +46,9 @@ public:
     return rows_.size() + (wipes_from_ || reading_wipes_);
   }
 
+  /// Asserts what must be true between two steps. Only tests call it.
+  void check_invariants() const;
+
 private:
   using row_key = std::pair<conversation_id, uint64_t>;
 

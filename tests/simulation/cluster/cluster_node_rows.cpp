@@ -96,6 +96,7 @@ void cluster_node::carry_out(group_id of, core::replica_actions&& out) {
         start();
     });
   }
+  groups_[of].core->check_invariants();
   for (auto& x : out.appends) {
     world_.note(id, [&] {
       return "shard " + std::to_string(of.value) + ": rows " + std::to_string(x.what.rows.size())

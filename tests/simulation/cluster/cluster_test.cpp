@@ -1,3 +1,4 @@
+#include "schema/assertion.hpp"
 #include "tests/simulation/cluster/cluster_world.hpp"
 #include "tests/support/from_environment.hpp"
 
@@ -17,6 +18,7 @@ namespace {
 /// Empty if the life kept every promise.
 std::string live(uint64_t seed, const cluster_setting& setting, std::ostream* trace,
                  cluster_counts& counts) {
+  BOOST_TEST_INFO_SCOPE("PARLEY_SEED=" << seed); // For a failed assertion.
   cluster_world world{seed, setting};
   world.trace = trace;
   auto why = world.live();
@@ -40,6 +42,20 @@ const cluster_setting troubled{.troubled = true,
                                .snapshot_threshold = 30,
                                .snapshot_trailing = 20};
 
+/// Empty also if an assertion fails first, because the checker must find the fault by itself.
+std::string live_with_fault(uint64_t seed, const cluster_setting& mutated) {
+  auto usual = set_assertion_handler([](const failed_assertion& x) { throw x; });
+  std::string why;
+  try {
+    cluster_counts counts;
+    why = live(seed, mutated, nullptr, counts);
+  } catch (const failed_assertion& x) {
+    BOOST_TEST_MESSAGE("seed " << seed << ": " << x.condition);
+  }
+  set_assertion_handler(usual);
+  return why;
+}
+
 /// Some life goes wrong only because a node forgets to do `what`.
 void must_bite(bool cluster_mutations::* what, const cluster_setting& setting) {
   constexpr uint64_t seeds = 2000;
@@ -47,7 +63,7 @@ void must_bite(bool cluster_mutations::* what, const cluster_setting& setting) {
   mutated.mutations.*what = true;
   for (uint64_t seed = 1; seed <= seeds; ++seed) {
     cluster_counts counts;
-    auto why = live(seed, mutated, nullptr, counts);
+    auto why = live_with_fault(seed, mutated);
     if (!why.empty() && live(seed, setting, nullptr, counts).empty()) {
       BOOST_TEST_MESSAGE("seed " << seed << ": " << why);
       BOOST_TEST(!why.empty());

@@ -220,6 +220,7 @@ void live_many(uint64_t lives, const std::function<std::string(uint64_t seed, bo
   auto first = from_environment("PARLEY_FIRST_SEED", 1);
   lives = from_environment("PARLEY_SEEDS", lives);
   for (auto seed = first; seed < first + lives; ++seed) {
+    BOOST_TEST_INFO_SCOPE("PARLEY_SEED=" << seed); // For a failed assertion.
     auto why = live(seed, false);
     BOOST_REQUIRE_MESSAGE(why.empty(), "PARLEY_SEED=" << seed << ": " << why);
   }

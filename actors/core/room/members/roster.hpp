@@ -82,6 +82,8 @@ public:
   void put_outsider(user_id user, const record::outsider& x, effect& rows);
   void erase_outsider(user_id user, effect& rows);
 
+  void check_invariants(seq_t head) const;
+
 private:
   void note_for_all(effect& rows);
   void put_note(user_id user, record::member& x, effect& rows) const;

@@ -225,6 +225,8 @@ public:
     return number <= durable();
   }
 
+  void check_invariants() const;
+
 private:
   /// This life's row of the tenant's usage in the current period.
   struct usage_row {

@@ -112,6 +112,7 @@ struct nodes {
   void carry_out(node_id id, replica_actions&& out) {
     auto& host = hosts[id];
     BOOST_REQUIRE_MESSAGE(out.fatal.empty(), out.fatal);
+    host.core->check_invariants();
     after_each_step();
     host.answers += out.answers.size() + out.fenced.size();
     for (auto ticket : out.readable)

@@ -57,6 +57,7 @@ struct inbox_on_disk {
   void step(Event&& x) {
     actions out;
     inbox->step(std::forward<Event>(x), now, out);
+    inbox->check_invariants();
     carry(std::move(out));
   }
 

@@ -80,6 +80,7 @@ struct room_on_disk {
     actions out;
     room->rule(rules);
     room->step(std::forward<Event>(x), now, out);
+    room->check_invariants();
     carry(std::move(out));
   }
 
