@@ -22,7 +22,7 @@ inline std::string in_own_process(const std::function<std::string()>& run, unsig
     throw std::runtime_error{"no process"};
   if (child == 0) {
     (void)close(STDERR_FILENO); // What the C library says of a broken heap.
-    (void)alarm(seconds);
+    (void)::alarm(seconds);
     for (int x : {SIGSEGV, SIGABRT, SIGALRM})
       (void)std::signal(x, SIG_DFL); // Boost's handlers would write a report.
     auto text = run();
