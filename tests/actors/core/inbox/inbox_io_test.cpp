@@ -57,6 +57,7 @@ BOOST_AUTO_TEST_CASE(what_is_too_large_for_one_append_is_several_and_done_with_t
 }
 
 BOOST_AUTO_TEST_CASE(an_answer_from_memory_waits_until_the_state_is_known_to_be_the_newest) {
+  state.in_cluster = true;
   io.answer_from_memory(asked(4), wire::done{});
   BOOST_TEST(!is_answered(4));
   io.take(committed{1, ec::none});
@@ -64,6 +65,7 @@ BOOST_AUTO_TEST_CASE(an_answer_from_memory_waits_until_the_state_is_known_to_be_
 }
 
 BOOST_AUTO_TEST_CASE(who_asked_for_a_write_that_is_refused_hears_of_it) {
+  state.in_cluster = true;
   io.commit_for(asked(4), {}, [] { BOOST_ERROR("it is not durable"); });
   io.write_droppable({});
   state.failure = ec::storage_full;

@@ -136,7 +136,7 @@ struct town {
   void show(session_id to, const outgoing& x) {
     answers[to][x.request] = x.bytes;
     auto decoded = wire::decode_server(x.bytes);
-    if (x.request != 0)
+    if (x.request != 0 || !decoded) // Some tests push messages of arbitrary bytes.
       return;
     if (auto seen = std::get_if<wire::presence>(&decoded->body))
       pushed[to].push_back(in_words(*seen));
