@@ -149,7 +149,13 @@ store_check::store_check(const row_view& rows, bool alone,
 }
 
 void store_check::scan(const key_range& range, const row_view::visitor& visit) {
-  if (auto read = rows_.scan(range, visit); !read.ok())
+  auto visit_if_valid = [this, &visit](std::string_view key, std::string_view value) {
+    if (key.size() >= 2)
+      return visit(key, value);
+    complain_("row " + to_hex(key) + " has no kind");
+    return true;
+  };
+  if (auto read = rows_.scan(range, visit_if_valid); !read.ok())
     complain_(read.text);
 }
 

@@ -646,11 +646,14 @@ key sibling(std::string_view message_key, seq_t seq) {
 }
 
 group_id group_of(const key& x) noexcept {
-  return {static_cast<uint8_t>(static_cast<uint8_t>(x.bytes()[0]) % raft_range)};
+  auto range = x.bytes().empty() ? 0 : static_cast<uint8_t>(x.bytes()[0]);
+  return {static_cast<uint8_t>(range % raft_range)};
 }
 
 bool tells_of_rows(const key& x) noexcept {
   auto bytes = x.bytes();
+  if (bytes.size() < 2) // The bound of a range may be that short.
+    return false;
   auto range = static_cast<uint8_t>(bytes[0]);
   return range >= raft_range && range != node_range && (bytes[1] == 'i' || bytes[1] == 'x');
 }

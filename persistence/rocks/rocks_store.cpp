@@ -365,8 +365,9 @@ private:
   /// What must be flushed together is in one family: the rows of a shard, and
   /// what says how new they are. Raft's log is not with them.
   rocksdb::ColumnFamilyHandle* family_of(const key& at) const {
-    auto shard =
-      keys::tells_of_rows(at) ? keys::group_of(at).value : static_cast<uint8_t>(at.bytes()[0]);
+    auto shard = at.bytes().empty() || keys::tells_of_rows(at)
+                   ? keys::group_of(at).value
+                   : static_cast<uint8_t>(at.bytes()[0]);
     auto count = handles_.size() - 1;
     return handles_[shard < shard_count ? 1 + shard * count / shard_count : 0];
   }
