@@ -43,6 +43,7 @@ class RoomTypes(Classes):
         page = Path(__file__).parents[3] / "docs/build/permissions.md"
         rows = re.findall(r"^\| `(\w+)` \|.*\| (member|admin|owner) \|$", page.read_text(), re.M)
         room = self.roster(f"key:{unique('class')}", self.pupil, type=self.room_type())["room"]
+        self.does(self.north, f"PATCH rooms/{room}", {"inviters": "member"})  # As if not managed.
         so_far: set[str] = set()
         for role in ("member", "admin"):
             so_far |= {name for name, usually in rows if usually == role}
