@@ -33,7 +33,7 @@ class Registries(unittest.TestCase):
         for command in ('pip install pytest "parley-chat[mcp]"', "npm i -D parley-server@1",
                         "npx parleyd --dev", "https://esm.sh/parley-chat"):
             self.assertRegex(command, FROM_A_REGISTRY)
-        for command in ("pip install parley_server-*.whl", "npm install ./parley-chat-1.1.0.tgz",
+        for command in ("pip install parley_server-*.whl", "npm install ./parley-chat-1.2.0.tgz",
                         "npx --no -- parleyd --dev"):
             self.assertNotRegex(command, FROM_A_REGISTRY)
 

@@ -2,7 +2,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>parley</groupId>
   <artifactId>parley-chat</artifactId>
-  <version>0.1.0</version>
+  <version>0.6.0</version>
   <description>Chat with Parley from Android and the JVM.</description>
   <licenses>
     <license>
