@@ -144,6 +144,18 @@ export class FrameProxy {
     });
   }
 
+  /** Answers each request of a kind with this error, in the node's place. */
+  refuse(kind: Kind, error: object): void {
+    this.intercept(kind, frame => {
+      frame.answer("error", error);
+      return true;
+    });
+  }
+
+  /**
+   * A held request or answer keeps its credit (S6). Three pages use that up, and then even a ping waits in the library.
+   * If the library may ask for that many, use `refuse` or narrow the `test`.
+   */
   hold<K extends Kind>(kind: K, test: (value: Values[K]) => boolean = () => true): Held<K> {
     const frames: Frame<K>[] = [];
     const drop = this.intercept(kind, frame => test(frame.value) && frames.push(frame) > 0);

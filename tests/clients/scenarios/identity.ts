@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 
 import { User } from "../../../web/test/users.js";
 import { becomes } from "../../../web/test/wait.js";
-import { logOutElsewhere, write, type Scenario } from "../scenario.js";
+import { logOutElsewhere, refusal, write, type Scenario } from "../scenario.js";
 import { catchesUp, roomWithPins } from "./cached.js";
 
 export const identity: Scenario[] = [{
@@ -64,7 +64,7 @@ export const identity: Scenario[] = [{
     await ada.call("close_window", { to: room });
     await ada.goOffline();
     await logOutElsewhere(ada.user);
-    proxy.hold("> history");
+    proxy.refuse("> history", refusal("retry", 60_000));
     await catchesUp(stage, () => ada.goOnline());
     await ada.reopenOffline();
     await ada.shows(room, "stays", "needle");
