@@ -15,6 +15,9 @@ interface Pending {
   settle(value: unknown, problem?: Problem): void;
 }
 
+const offline: Problem = { code: "offline", text: "no connection", retryable: true };
+const unanswered: Problem = { code: "retry", text: "the request timed out", retryable: true };
+
 export class Requests {
   #pending = new Map<string, Pending>();
 
@@ -30,8 +33,7 @@ export class Requests {
           return problem ? reject(toError(problem)) : resolve(value as T);
         },
       };
-      const timer = setTimeout(() => pending.settle(undefined, pending.leader ? toProblem(interrupted())
-        : { code: "offline", text: "no connection", retryable: true }), requestTimeout);
+      const timer = setTimeout(() => pending.settle(undefined, pending.leader ? unanswered : offline), requestTimeout);
       this.#pending.set(id, pending);
     });
   }
