@@ -28,8 +28,7 @@ def javascript() -> str:
         return [*doc_comment(" ".join(filter(None, remarks))),
                 f"export const {camel_case(x.in_javascript or x.name)} = {text};"]
 
-    return (f"// {ORIGIN}\n// The numbers of the library. Times are milliseconds. "
-            "This file imports nothing, so esbuild inlines them.\n"
+    return (f"// {ORIGIN}\n// The numbers of the library. Times are milliseconds.\n"
             + sections("javascript", "//", declare)
             + f"\n/** {PAGED} The library assumes that of each plural, too. */\n"
             + "export const pagedRequests = [\n"

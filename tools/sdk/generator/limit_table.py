@@ -231,7 +231,6 @@ SECTIONS = {
         Limit("max_socket_path", 103, JS,
               "Bytes of a Unix socket's path on macOS. Node cuts a longer one without an error."),
     ],
-    # This one is last, because esbuild inlines no constant that follows an object.
     "contents": [
         Limit("max_span_bytes", OfNode("mention_span_bytes"), JS),
         Limit("content_limits", {

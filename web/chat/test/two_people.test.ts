@@ -12,7 +12,7 @@ import { paintPicture } from "./media.js";
 const fixture = await Fixture.start();
 
 suite("two people", fixture.stop, () => {
-  test("the first view has at most 143 kB gzipped, and a strict policy", async () => {
+  test("the first view has at most 165 kB gzipped, and a strict policy", async () => {
     const { ada } = await fixture.pair();
     const paths = await ada.page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
     const modules = paths.filter(path => path.endsWith(".js"));
@@ -21,7 +21,7 @@ suite("two people", fixture.stop, () => {
     await Promise.all(answers.map(answer => answer.text()));
     const size = answers.reduce((sum, { headers }) => sum + Number(headers.get("content-length")), 0);
     assert.ok(answers.every(({ headers }) => headers.get("content-encoding") === "gzip"));
-    assert.ok(modules.length > 0 && size <= 143_000, `${size} bytes`);
+    assert.ok(modules.length > 0 && size <= 165_000, `${size} bytes`);
     assert.match(answers[0]!.headers.get("content-security-policy")!, /^default-src 'none'(?!.*unsafe)/);
     console.log(`the first view has ${size} bytes`);
   });

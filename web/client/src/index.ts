@@ -1,5 +1,3 @@
-import "./bundle_order.js";
-
 export { Chat, type ListOptions, type ListTotals } from "./api/chat.js";
 export { connect, signIn } from "./api/connect.js";
 export { Conversation } from "./api/conversation.js";

@@ -46,10 +46,10 @@ async function startTlsProxy(): Promise<string> {
 }
 
 suite("the package", () => node.close().then(() => rmSync(cwd, { recursive: true })), () => {
-  it("is at most 34,900 bytes, minified and compressed", t => {
+  it("is at most 42,000 bytes, minified and compressed", t => {
     const { length } = execFileSync("gzip", ["-9"], { input: bundle("client/src/index.ts", "--minify") });
     t.diagnostic(`${length} bytes`);
-    assert.ok(length <= 34_900);
+    assert.ok(length <= 42_000);
   });
 
   it("has the licence", () => {

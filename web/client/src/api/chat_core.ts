@@ -93,28 +93,28 @@ const pushEvents = [
 export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
 
 export class ChatCore extends Emitter<Events> {
-  declare readonly user: string;
-  declare readonly userId: string;
-  declare readonly url: string;
+  readonly user: string;
+  readonly userId: string;
+  readonly url: string;
   #profiles = new Profiles(() => this.emit("profiles", undefined));
   /** By name: the people of the cache, and of the answers to this tab. Nodes do not push changes of profiles. */
   readonly profiles: Map<string, Profile> = this.#profiles.all;
   /** @internal The names of the profiles that the node has given on this connection. */
   readonly renewed = this.#profiles.renewed;
   /** @internal Resolves when the chat has the stored list, outbox, profiles, rights and skew of the clock. */
-  declare readonly cacheLoaded: Promise<unknown>;
+  readonly cacheLoaded: Promise<unknown>;
   /** @internal */
-  declare readonly store: FallbackStore;
+  readonly store: FallbackStore;
   /** @internal */
-  declare readonly outbox: Outbox;
+  readonly outbox: Outbox;
   /** @internal */
-  declare readonly clock: Clock;
+  readonly clock: Clock;
   /** @internal */
-  declare readonly sealing: Options["sealing"];
+  readonly sealing: Options["sealing"];
   /** @internal */
-  declare readonly temporary: boolean;
+  readonly temporary: boolean;
   /** @internal The last attempt to connect has failed. */
-  declare wasOffline: boolean | undefined;
+  wasOffline = false;
   #tabs: Tabs;
   #feed: Feed;
   #closing = new AbortController();
@@ -473,7 +473,8 @@ export class ChatCore extends Emitter<Events> {
 
   #onMessage(message: Message, isNews: boolean): void {
     const conversation = this.conversation(message.conversation);
-    message = marked(atTime(message, this.now()), conversation.sealed); // The leading tab may be of an earlier release.
+    message = atTime(message, this.now());
+    message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
     conversation.add(message);
     conversation.prune(targetOf(message), isNews && message.sender === this.user && message as Revision);
     if (isNews && message.type === "message")
@@ -481,7 +482,9 @@ export class ChatCore extends Emitter<Events> {
   }
 
   #onKeys(reopen: boolean): void {
-    this.#conversations.forEach(x => reopen && x.sealed && x.reset());
+    for (const conversation of this.#conversations.values())
+      if (reopen && conversation.sealed)
+        conversation.reset();
     this.emit("keys", undefined);
   }
 

@@ -1,6 +1,6 @@
 // What a tab has of one conversation: its row of the list, its views, receipts and permissions.
 
-import { inSendingOrder } from "../device/outgoing.js";
+import { compareSendingOrder, inSendingOrder } from "../device/outgoing.js";
 import { emptyChat, messageOf } from "../device/sender.js";
 import { maxLiveMessages, maxMembersWithReceipts } from "../limits.js";
 import { bySeq, lastMessages } from "../store/message_cache.js";
@@ -49,9 +49,9 @@ const countsAsReading = (x: Message) => x.type !== "event" && !x.aside && !x.apa
 /** `Self` is the class that programs get, `Conversation`. */
 export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   /** @internal The row that the node has given. */
-  declare row: ConversationInfo | undefined;
+  row: ConversationInfo | undefined;
   /** The other user of a direct chat; `(deleted)` when that account is gone. */
-  declare peer: string | undefined;
+  peer: string | undefined;
   /** Whether its messages are encrypted end to end. It never becomes false again. */
   sealed = false;
   /** Whether new replies stand only in their threads. It loads with the view of a thread. */
@@ -64,9 +64,9 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   readonly live = new Map<string, Message>();
   /** @internal Keeps views with subscribers alive. Others last as long as the program refers to them. */
   readonly subscriptions = new Map<unknown, View>();
-  declare readonly id: string;
+  readonly id: string;
   /** @internal */
-  declare readonly chat: Owner<Self>;
+  readonly chat: Owner<Self>;
   #views: WeakRef<View>[] = [];
   #data: RoomData;
   #permissions = new Permissions(() => {
@@ -168,7 +168,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Its part of the outbox. */
   entries(): Entry[] {
-    return inSendingOrder([...this.chat.outbox.queues.get(this.id)?.values() ?? []]);
+    return inSendingOrder([...this.#queue]);
   }
 
   /** @internal */
@@ -179,8 +179,9 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Takes names, receipts and permissions from the cache. Returns the cached records. */
   async loadCache(): Promise<Message[]> {
-    const [cached, [details]] = await Promise.all(
-      [this.chat.store.read("messages", this.id), this.chat.store.read("details", this.id), this.chat.cacheLoaded]);
+    const { store, cacheLoaded } = this.chat;
+    const [cached, [details]] =
+      await Promise.all([store.read("messages", this.id), store.read("details", this.id), cacheLoaded]);
     if (details && !this.can)
       this.threadsApart ||= !!details.threadsApart;
     this.#permissions.assume(details?.can);
@@ -200,11 +201,12 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   /** @internal */
   update(info: ConversationInfo): void {
     this.sealed ||= !!info.sealed;
-    const last = info.last && marked(atTime(info.last, this.chat.clock.now()), this.sealed);
+    const { clock } = this.chat;
+    const last = info.last && marked(atTime(info.last, clock.now()), this.sealed);
     if (info.kept_from !== this.row?.kept_from)
       this.changed();
     this.row = last === info.last ? info : { ...info, last };
-    this.chat.clock.ringAt(expiryOf(last));
+    clock.ringAt(expiryOf(last));
     if (info.kind === "direct")
       this.peer = info.title;
     this.#announce();
@@ -212,11 +214,12 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Erases the messages whose time has come. */
   expire(): void {
+    const { clock } = this.chat;
     this.views().forEach(view => view.expire());
     this.refused.forEach(x => this.prune(x.fields.target));
-    if (expiryOf(this.row?.last) <= this.chat.clock.now())
+    if (expiryOf(this.row?.last) <= clock.now())
       this.update(this.row!);
-    this.chat.clock.ringAt(expiryOf(this.row?.last));
+    clock.ringAt(expiryOf(this.row?.last));
   }
 
   /** @internal One message as it is now. */
@@ -239,8 +242,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       if ((elsewhere && replaces(elsewhere)) || entries.some(x => x.key > key && replaces(x.fields)))
         outbox.drop(key);
       else
-        this.load(seq!).catch(rethrowRetryable).then(x => x?.type === "message" && expiryOf(x) > this.chat.clock.now()
-          ? this.chat.clock.ringAt(expiryOf(x)) : this.chat.state.name === "online" && outbox.drop(key), ignore);
+        this.load(seq!).catch(rethrowRetryable).then(target => this.#dropIfGone(key, target), ignore);
     }
   }
 
@@ -302,8 +304,10 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
         this.live.delete(this.live.keys().next().value!);
       this.changed();
     }
-    if (!message.aside)
-      this.emit(message.type as "revision" | "event", message as Revision | Happened); // The others have no listeners.
+    if (message.type === "revision" && !message.aside)
+      this.emit("revision", message);
+    else if (message.type === "event" && !message.aside)
+      this.emit("event", message);
   }
 
   /** @internal */
@@ -366,9 +370,28 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       this.reset();
   }
 
+  /** The last message of the outbox. Lists ask for it at each change, so it sorts nothing. */
   get #waiting(): Entry | undefined {
-    return this.entries().filter(entry => entry.member === "send" && !entry.refused
-      && !(this.threadsApart && isOnlyForThread(entry.fields))).at(-1);
+    let last: Entry | undefined;
+    for (const entry of this.#queue) {
+      const isListed = entry.member === "send" && !(this.threadsApart && isOnlyForThread(entry.fields));
+      if (isListed && !entry.refused && (!last || compareSendingOrder(entry, last) > 0))
+        last = entry;
+    }
+    return last;
+  }
+
+  get #queue(): Iterable<Entry> {
+    return this.chat.outbox.queues.get(this.id)?.values() ?? [];
+  }
+
+  /** Drops a refused revision whose target is gone. If the target expires later, `expire` checks again. */
+  #dropIfGone(key: string, target: Message | undefined): void {
+    const { clock, outbox, state } = this.chat;
+    if (target?.type === "message" && expiryOf(target) > clock.now())
+      clock.ringAt(expiryOf(target));
+    else if (state.name === "online")
+      outbox.drop(key);
   }
 
   #takeMember(member: Member): void {
@@ -377,7 +400,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   }
 
   #announce(): void {
-    this.emit("change", this as unknown as Self);
-    this.chat.emit("change", this as unknown as Self);
+    const self = this as unknown as Self;
+    this.emit("change", self);
+    this.chat.emit("change", self);
   }
 }

@@ -36,7 +36,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
   /** By key, for the entries whose files are on their way. */
   readonly progress = new Map<string, [Phase, number]>();
   /** Until an entry is refused, nobody need search a long outbox for one. */
-  declare hasRefused: boolean | undefined;
+  hasRefused = false;
   #store: FallbackStore;
   #tabs: Tabs;
   #uploads: Uploads;

@@ -54,7 +54,7 @@ interface Page {
 
 export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Resolves when the first page is in, or without a connection what was cached. */
-  declare readonly loaded: Promise<void>;
+  readonly loaded: Promise<void>;
   #chat: ChatServices;
   #conversation: ViewedConversation;
   #pageSize: number;

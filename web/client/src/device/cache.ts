@@ -29,8 +29,8 @@ const allMessages = 0;
 const thePins = -1;
 
 export class Cache {
-  declare readonly messages: MessageCache;
-  declare readonly people: PeopleCache;
+  readonly messages: MessageCache;
+  readonly people: PeopleCache;
   #session: Session;
   #store: FallbackStore;
   #writer: Writer;

@@ -17,7 +17,7 @@ export class ConversationList {
   /** The conversations whose rows must be read again. An empty id stands for any. */
   readonly doubtful = new Set<string>();
   /** Each change replaces a row. */
-  declare readonly rows: Map<string, ConversationInfo>;
+  readonly rows: Map<string, ConversationInfo>;
   #session: Session;
   #onChange: OnChange;
   /** The last records of all conversations. They may have overtaken a row or a page of history. */

@@ -35,8 +35,8 @@ type Saved = [Rows["identity"][], Rows["cursors"][], Rows["list"][], Rows["size"
 export const localRequests = ["cancel_entry", "mark_read"];
 
 export class Device {
-  declare readonly session: Session;
-  declare readonly sender: Sender;
+  readonly session: Session;
+  readonly sender: Sender;
   #user: string;
   #sealed: SealedConversations;
   /** Resolves when the rows that have come have their last messages. */
@@ -175,17 +175,18 @@ export class Device {
   }
 
   #readChanges(): void {
-    const { online } = this.session;
+    const { session } = this;
+    const { online } = session;
     if (this.#isReadingChanges || !this.#list.doubtful.size)
       return;
     this.#isReadingChanges = true;
-    void readChanges(this.session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
+    void readChanges(session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
       const page = await this.request("conversations",
         { ...fields, limit: maxListPageRows, ...this.#store.keeps("people") && { with: ["people"] } });
-      if (online !== this.session.online) // Its sealed previews may not have been opened.
+      if (online !== session.online) // Its sealed previews may not have been opened.
         throw interrupted();
       return page as ListPage;
-    }).then(first => first && this.session.options.store?.preload?.(this, first), ({ retryable, code }: ParleyError) =>
+    }).then(first => first && session.options.store?.preload?.(this, first), ({ retryable, code }: ParleyError) =>
       retryable && code !== "storage_full" ? this.#list.doubtful.add("") : this.#reloadList())
       .then(() => this.#isReadingChanges = false);
   }

@@ -7,7 +7,7 @@ export class Incoming {
   /** The last seq that was pushed on this connection. No higher one may be acknowledged. */
   pushed = 0;
   /** The seq that the next message to hand over follows. */
-  declare previous: number;
+  previous: number;
   /** When the hole behind `held` is to be read from history. */
   readAt = 0;
   #waiting = new Map<number, Message>();

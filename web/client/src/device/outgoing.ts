@@ -23,5 +23,7 @@ export class Outgoing {
 }
 
 /** Entries that have left keep the order of their counters. They stand before all others. */
-export const inSendingOrder = (entries: Entry[]): Entry[] =>
-  entries.sort((a, b) => (a.since ?? Infinity) - (b.since ?? Infinity) || (a.key < b.key ? -1 : 1));
+export const compareSendingOrder = (a: Entry, b: Entry): number =>
+  (a.since ?? Infinity) - (b.since ?? Infinity) || (a.key < b.key ? -1 : 1);
+
+export const inSendingOrder = (entries: Entry[]): Entry[] => entries.sort(compareSendingOrder);

@@ -35,7 +35,7 @@ function hasProof(credentials: Credentials): boolean {
 
 export class Session {
   /** The connection, while it is logged in. */
-  declare online: Connection | undefined;
+  online: Connection | undefined;
   /** The user has set this device to away, or its app is in the background. */
   away = false;
   /** Those of the node that it is connected to. */

@@ -1,8 +1,13 @@
 // SHA-256 (FIPS 180-4) in pieces. That of browsers takes whole files only, and only over HTTPS.
 
-import { primes, toHex } from "../wire/ids.js";
+import { toHex } from "../wire/ids.js";
 
 type State = [number, number, number, number, number, number, number, number];
+
+const primes: number[] = [];
+for (let n = 2; primes.length < 64; ++n)
+  if (primes.every(prime => n % prime !== 0))
+    primes.push(n);
 
 const fraction = (x: number) => x % 1 * 2 ** 32 | 0;
 const constants = primes.map(x => fraction(Math.cbrt(x)));

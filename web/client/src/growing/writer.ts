@@ -54,7 +54,7 @@ async function feed(writer: Writer, pieces: AsyncIterable<string> | Iterable<str
 
 class Writer {
   /** Rejects if a reader stops the message. It never resolves. */
-  declare readonly stopped: Promise<never>;
+  readonly stopped: Promise<never>;
   #chat: Chat;
   #name: { to: string; counter: string };
   #options: GrowOptions;

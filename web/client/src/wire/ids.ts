@@ -1,18 +1,9 @@
 // Ids of users and direct chats. They follow from the names, by BLAKE2b (RFC 7693).
 
-/** The first 64. BLAKE2b and SHA-256 take their constants from them. */
-export const primes: number[] = [];
-for (let n = 2; primes.length < 64; ++n)
-  if (primes.every(prime => n % prime))
-    primes.push(n);
-
-/** The square roots of eight primes with 64 bits of fraction, by Newton's method. Only the fractions are used. */
-const iv = primes.slice(0, 8).map(prime => {
-  let root = 1n;
-  for (let step = 0; step < 128; ++step)
-    root = root + (BigInt(prime) << 128n) / root >> 1n;
-  return root;
-});
+const iv = [
+  0x6a09e667f3bcc908n, 0xbb67ae8584caa73bn, 0x3c6ef372fe94f82bn, 0xa54ff53a5f1d36f1n,
+  0x510e527fade682d1n, 0x9b05688c2b3e6c1fn, 0x1f83d9abfb41bd6bn, 0x5be0cd19137e2179n,
+];
 
 /** The order of the message's words in each of ten rounds, in hexadecimal digits. */
 const sigma = "0123456789abcdef" + "ea489fd61c02b753" + "b8c052fdae367194" + "7931dcbe265a40f8" + "905724afe1bc683d"
