@@ -19,6 +19,13 @@ import cached_checks  # noqa: E402
 import library_checks  # noqa: E402
 
 
+def is_running(pid_file):
+    try:
+        return pathlib.Path("/proc", pid_file.read_text().strip(), "cmdline").read_bytes() != b""
+    except FileNotFoundError:
+        return False
+
+
 class Cache(unittest.TestCase):
     def setUp(self):
         self.place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -51,6 +58,23 @@ class Cache(unittest.TestCase):
         self.assertIn("the next run checks sample", self.output.getvalue())
         self.assertTrue(self.passes(script))
         self.assertEqual(self.runs.read_text(), "xx")
+
+    def test_a_stop_ends_children_that_have_a_process_group_of_their_own(self):
+        # Swift starts its compilers like that.
+        child = "import os, time; os.setpgid(0, 0); print(os.getpid(), flush=True); time.sleep(60)"
+        pid = self.place / "pid"
+        pid.touch()
+        self.passes(f"{sys.executable} -c '{child}' >pid & wait", lambda: pid.read_text() != "")
+        self.assertFalse(is_running(pid))
+
+    def test_a_stopped_child_has_time_to_clean_up(self):
+        child = 'trap "sleep 0.2; touch cleaned; exit" TERM; sleep 60 & printf y >>runs; wait'
+        self.passes(f"sh -c '{child}' & wait", lambda: self.runs.read_text() == "xy")
+        self.assertTrue((self.place / "cleaned").exists())
+
+    def test_a_failed_check_leaves_no_process(self):
+        self.assertFalse(self.passes("sleep 60 & echo $! >pid; false"))
+        self.assertFalse(is_running(self.place / "pid"))
 
 
 class Libraries(unittest.TestCase):

@@ -1,4 +1,4 @@
-"""Runs slow static checks, and skips those that have passed on the same content."""
+"""Runs slow checks, and skips those that have passed on the same content."""
 
 import contextlib
 import enum
@@ -49,24 +49,45 @@ def last_passed(check: Check) -> float:
     return records.stat().st_mtime if records.exists() else 0
 
 
-def terminate(process: subprocess.Popen[bytes]) -> None:
-    """Ends the process and its children."""
-    for number in signal.SIGTERM, signal.SIGKILL:
-        with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
-            os.killpg(process.pid, number)
-            process.wait(CLEANUP_SECONDS)
+def processes_in(session: int) -> list[int]:
+    """Returns the ids of the session's processes, without zombies."""
+    found = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        with contextlib.suppress(OSError):  # The process has ended meanwhile.
+            fields = pathlib.Path("/proc", pid, "stat").read_bytes().rpartition(b")")[2].split()
+            state, _parent, _group, its_session = fields[:4]
+            if int(its_session) == session and state != b"Z":
+                found.append(int(pid))
+    return found
+
+
+def end_session(session: int) -> None:
+    """Ends all processes of a check. Its process group would lack the compilers of Swift."""
+    def send(number: signal.Signals) -> None:
+        for pid in processes_in(session):
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, number)
+
+    send(signal.SIGTERM)
+    deadline = time.monotonic() + CLEANUP_SECONDS
+    while processes_in(session):
+        if time.monotonic() >= deadline:
+            send(signal.SIGKILL)
+        time.sleep(POLL_SECONDS)
 
 
 def execute(check: Check, must_stop: Callable[[], bool]) -> Outcome:
     begun = time.monotonic()
     with (tempfile.TemporaryFile("w+", errors="replace") as output,
           subprocess.Popen(check.command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output,
-                           stderr=output, process_group=0) as process):
-        while process.poll() is None:
-            if must_stop():
-                terminate(process)
-                return Outcome.UNCHECKED
-            time.sleep(POLL_SECONDS)
+                           stderr=output, start_new_session=True) as process):
+        try:
+            while process.poll() is None:
+                if must_stop():
+                    return Outcome.UNCHECKED
+                time.sleep(POLL_SECONDS)
+        finally:
+            end_session(process.pid)
         if process.returncode != 0:
             output.seek(0)
             print(f"{output.read()}check: {check.name} FAILED")
