@@ -86,6 +86,56 @@ class Libraries(unittest.TestCase):
             self.assertIn(suffix, suffixes[f"libraries/{name}"])
 
 
+class Conformance(unittest.TestCase):
+    """In a small repository whose scripts only record that they ran."""
+
+    SDKS = ["dart", "kotlin", "swift"]
+
+    def setUp(self):
+        self.place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.clone = self.place / "clone"
+        shutil.copytree(ROOT / "tools/checks", self.clone / "tools/checks")
+        for folder in "web/test", "web/native", *(f"tools/sdk/{x}" for x in self.SDKS):
+            # A second installation in one folder fails while the first one runs.
+            self.script(f"{folder}/install.sh", 'mkdir "$0.busy"; sleep 0.1; rmdir "$0.busy"')
+            self.script(f"{folder}/lint.sh", "")
+        self.script("tests/clients/run.sh", 'echo "$*" >>../runs')
+        subprocess.run(["git", "init", "-q"], cwd=self.clone, check=True)
+
+    def script(self, name, text):
+        path = self.clone / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(f"#!/bin/sh\nset -e\n{text}\n")
+        path.chmod(0o755)
+
+    def assert_runs(self, *sdks, passes=True):
+        """All checks start at once, as on a machine with many cores."""
+        runs = self.place / "runs"
+        runs.write_text("")
+        program = ("import os, cached_checks, library_checks\n"
+                   "os.sched_getaffinity = lambda _: library_checks.CHECKS\n"
+                   "raise SystemExit(not cached_checks.run(library_checks.CHECKS))")
+        done = subprocess.run([sys.executable, "-c", program], cwd=self.clone / "tools/checks",
+                              env={**os.environ, "XDG_CACHE_HOME": str(self.place / "cache")},
+                              stdout=subprocess.PIPE, text=True, check=False)
+        self.assertEqual(done.returncode == 0, passes, done.stdout)
+        self.assertCountEqual(runs.read_text().split(), sdks)
+
+    def test_the_scenarios_of_an_sdk_run_when_it_or_a_scenario_has_changed(self):
+        self.assert_runs(*self.SDKS)
+        self.assert_runs()
+        for sdk in self.SDKS:
+            self.script(f"tools/sdk/{sdk}/source", "")
+            self.assert_runs(sdk)
+        self.script("tests/clients/scenarios/new.ts", "")
+        self.assert_runs(*self.SDKS)
+
+    def test_a_failed_scenario_fails_the_run_and_is_repeated(self):
+        self.script("tests/clients/run.sh", 'echo "$*" >>../runs; [ "$1" != dart ]')
+        self.assert_runs(*self.SDKS, passes=False)
+        self.assert_runs("dart", passes=False)
+
+
 class ClangTidy(unittest.TestCase):
     """In a small repository whose first commit has findings in old.cpp and old.hpp."""
 

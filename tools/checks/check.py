@@ -168,7 +168,7 @@ def check(arguments: list[str]) -> None:
             check_all()
         case ["--static"]:
             with installation():
-                build("parley_generated")
+                build("parley_generated", *library_checks.PROGRAMS)
             check_static()
         case ["--ci"]:
             deadline = time.monotonic() + 60 * CI_MINUTES

@@ -1,26 +1,52 @@
-"""The checks that compile and lint the mobile libraries. Each installs its own toolchain."""
+"""The checks that compile, lint and test the mobile libraries. Each installs its own toolchain."""
 
 import changes
 from cached_checks import Check, digest
 from ctest import ROOT
 
+PROGRAMS = ["parleyd", "parleyctl"]  # The conformance scenarios need these build targets.
+SOURCES = {
+    "kotlin": ["tools/sdk/kotlin"],
+    "dart": ["tools/sdk/dart"],
+    "swift": ["tools/sdk/swift", "Package.swift", "tests/packaging/root.sh"],
+}
+SCENARIOS = ["tests/clients", "web/test", "web/package-lock.json"]
+INSTALL_WEB = "flock --close web web/test/install.sh"
 
-def library(name: str, script: str, *pathspecs: str) -> Check:
+
+def script_check(name: str, folder: str, script: str, pathspecs: list[str]) -> Check:
+    """The script runs with a lock on `folder`, because the checks of a library share its build."""
     def inputs() -> str:
         listed = changes.git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--",
                              *pathspecs)
         if not listed:
-            raise SystemExit(f"check: git lists no files of the library {name}")
+            raise SystemExit(f"check: git lists no files for {name}")
         return digest(ROOT / x for x in listed.split("\0") if not x.endswith(".md"))
-    return Check(f"libraries/{name}", ["sh", "-ec", script], inputs)
+    return Check(name, ["flock", "--close", folder, "sh", "-ec", script], inputs)
 
 
+def library(name: str, *scripts: str) -> Check:
+    folder = f"tools/sdk/{name}"
+    return script_check(f"libraries/{name}", folder, "; ".join(f"{folder}/{x}" for x in scripts),
+                        SOURCES[name])
+
+
+def conformance(name: str) -> Check:
+    folder = f"tools/sdk/{name}"
+    return script_check(f"conformance/{name}", folder,
+                        f"{INSTALL_WEB}; {folder}/install.sh; tests/clients/run.sh {name}",
+                        SOURCES[name] + SCENARIOS)
+
+
+# The two checks of a library are far apart, so that a core seldom waits for the lock.
 CHECKS = [
-    library("swift", "tools/sdk/swift/install.sh; tools/sdk/swift/lint.sh",
-            "tools/sdk/swift", "Package.swift", "tests/packaging/root.sh"),
-    # The test lint_kotlin runs ktlint.
-    library("kotlin", "tools/sdk/kotlin/install.sh", "tools/sdk/kotlin"),
-    library("dart", "tools/sdk/dart/install.sh; tools/sdk/dart/lint.sh", "tools/sdk/dart"),
-    library("react-native", "web/native/install.sh; web/native/lint.sh",
-            "web/native", "web/client", "web/test", "web/vendor", ":(glob)web/*"),
+    library("swift", "install.sh", "lint.sh"),
+    library("kotlin", "install.sh"),  # The test lint_kotlin runs ktlint.
+    library("dart", "install.sh", "lint.sh"),
+    script_check("libraries/react-native", "web/native",
+                 f"{INSTALL_WEB}; web/native/install.sh; web/native/lint.sh",
+                 ["web/native", "web/client", "web/test", "web/vendor", ":(glob)web/*"]),
+    conformance("kotlin"),
+    conformance("dart"),
+    conformance("swift"),
 ]
