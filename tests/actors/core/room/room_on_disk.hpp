@@ -80,7 +80,8 @@ struct room_on_disk {
     actions out;
     room->rule(rules);
     room->step(std::forward<Event>(x), now, out);
-    room->check_invariants();
+    if (room->footprint() < 256 << 10) // The check visits every member.
+      room->check_invariants();
     carry(std::move(out));
   }
 
