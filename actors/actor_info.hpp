@@ -2,6 +2,8 @@
 
 #include "actors/contracts.hpp"
 
+#include <chrono>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -10,16 +12,20 @@ namespace parley {
 
 /// What an operator sees of an actor from outside, whatever it is busy with.
 template <class Handle>
-actor_info info_of(std::string_view kind, const Handle& who, std::string of = {}) {
+actor_info info_of(std::string_view kind, const Handle& who, std::string of = {},
+                   std::optional<uint64_t> number = {}) {
   actor_info result{kind, who->id(), caf::actor_cast<caf::abstract_actor*>(who), std::move(of)};
+  result.number = number;
   if (auto seen = activity_of(who)) {
     auto now = activity::now();
     result.waiting = seen->waiting();
     result.handled = seen->handled();
-    result.age = now - seen->born_at();
-    result.idle = now - seen->last_at();
+    result.age = std::chrono::round<std::chrono::milliseconds>(now - seen->born_at());
+    result.idle = std::chrono::round<std::chrono::milliseconds>(now - seen->last_at());
     result.bytes = seen->bytes();
     result.open = seen->open();
+    result.times = seen->timer().totals();
+    result.pending_wait = seen->timer().pending_wait();
   }
   return result;
 }

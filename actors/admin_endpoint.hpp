@@ -6,10 +6,12 @@
 #include "actors/directory.hpp"
 #include "schema/admin/admin_rights.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/operators.hpp"
 
 #include <atomic>
 #include <chrono>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -111,16 +113,29 @@ struct admin_endpoint {
   /// Open connections at the endpoint.
   std::atomic<size_t> connections{0};
 
+  /// Returns true if a list of actors that this caller gets needs a line in the audit log. `top`
+  /// asks again and again, so one line stands for all lists in limits::read_logged_every.
+  bool is_first_list_of(const admin::caller& by, std::chrono::microseconds now) {
+    std::lock_guard guard{mutex_};
+    std::erase_if(listed_, [now](auto& x) { return now - x.second >= limits::read_logged_every; });
+    return listed_.try_emplace({by.key, by.name}, now).second;
+  }
+
 private:
   mutable std::mutex mutex_;
   key_set keys_;
+  std::map<std::pair<admin::key_kind, std::string>, std::chrono::microseconds> listed_;
 };
 
-/// How many messages each actor had handled when a session at the endpoint last saw them all:
-/// rates are since then.
+/// The totals of each actor when a session at the endpoint last saw them all: rates are since then.
 struct actors_count {
+  struct totals {
+    uint64_t handled = 0;
+    actor_times times{};
+  };
+
   std::optional<std::chrono::microseconds> at; ///< By the steady clock.
-  std::unordered_map<const void*, uint64_t> handled;
+  std::unordered_map<const void*, totals> of;
 };
 
 /// What somebody at the endpoint asks.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/actor_timer.hpp"
 #include "actors/core/cluster/membership.hpp"
 #include "actors/core/files/bucket_job.hpp"
 #include "actors/core/mail/batches.hpp"
@@ -162,7 +163,9 @@ struct actor_info {
   std::chrono::milliseconds idle{}; ///< Since its last message.
   uint64_t bytes = 0;               ///< Of memory, about.
   uint64_t open = 0;                ///< Requests, pushes and appends without an answer.
-  double per_second = 0;            ///< Messages, of late.
+  actor_times times{};
+  std::chrono::nanoseconds pending_wait{};
+  std::optional<uint64_t> number{}; ///< Unique among those of its kind in the node, if it has more.
 };
 
 struct actors_report {

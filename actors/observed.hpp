@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/actor_timer.hpp"
 #include "actors/threads/scheduled.hpp"
 
 #include <caf/abstract_actor.hpp>
@@ -22,13 +23,13 @@ namespace parley {
 /// busy or stuck is seen, too.
 class activity {
 public:
-  using time = std::chrono::milliseconds;
+  using time = std::chrono::nanoseconds;
 
   /// By a clock that is cheap to look at and right to some milliseconds.
   static time now() noexcept {
     timespec x;
     clock_gettime(CLOCK_MONOTONIC_COARSE, &x);
-    return time{x.tv_sec * 1000 + x.tv_nsec / 1'000'000};
+    return std::chrono::seconds{x.tv_sec} + time{x.tv_nsec};
   }
 
   time born_at() const noexcept {
@@ -67,6 +68,10 @@ public:
     return open_.load(std::memory_order_relaxed);
   }
 
+  const actor_timer& timer() const noexcept {
+    return timer_;
+  }
+
   /// Only the actor itself.
   void show(uint64_t bytes, uint64_t open) noexcept {
     bytes_.store(bytes, std::memory_order_relaxed);
@@ -79,9 +84,15 @@ protected:
   }
 
   /// Only the actor itself.
-  void count_handled() noexcept {
+  [[gnu::always_inline]] void count_handled(const void* message) noexcept {
+    auto at = now();
     handled_.store(handled() + 1, std::memory_order_relaxed);
-    last_at_.store(now(), std::memory_order_relaxed);
+    last_at_.store(at, std::memory_order_relaxed);
+    timer_.begin_work(message, at);
+  }
+
+  actor_timer& own_timer() noexcept {
+    return timer_;
   }
 
 private:
@@ -91,9 +102,10 @@ private:
   std::atomic<uint64_t> open_{0};
   const time born_at_ = now();
   std::atomic<time> last_at_{born_at_};
+  actor_timer timer_;
 };
 
-/// Any base of actors, counting its messages.
+/// Any base of actors, counting and timing its messages.
 template <class Base>
 class observed : public scheduled<Base>, public activity {
 public:
@@ -102,6 +114,7 @@ public:
 
   void enqueue(caf::mailbox_element_ptr what, caf::execution_unit* on) override {
     count_received();
+    own_timer().enqueue(what.get());
     scheduled<Base>::enqueue(std::move(what), on);
   }
 
@@ -111,17 +124,21 @@ public:
                              static_cast<void*>(&this->mailbox())})
       __builtin_prefetch(line, 1);
     count_received();
+    own_timer().enqueue(what.get());
     scheduled<Base>::enqueue(std::move(what), how);
   }
 
+  /// Such a message waits on purpose, so its wait is not timed.
   void enqueue_deferred(caf::mailbox_element_ptr what) {
     count_received();
     scheduled<Base>::enqueue_deferred(std::move(what));
   }
 
   caf::invoke_message_result consume(caf::mailbox_element& x) override {
-    count_handled();
-    return scheduled<Base>::consume(x);
+    count_handled(&x);
+    auto result = scheduled<Base>::consume(x);
+    own_timer().end_work();
+    return result;
   }
 };
 

@@ -439,11 +439,13 @@ struct Workers {
   kind @0 :Text;
   # Only these; empty: all.
   of @1 :Text;
-  # Only those of this user, or whose id begins with it.
+  # Only those of this user, with this reference, or whose id begins with it.
   sort @2 :Sort;
   limit @3 :UInt32;
   overMs @4 :UInt32;
   # What is counted for the rate.
+  byGroup @5 :Bool;
+  # Rooms, inboxes, sessions and the others share the limit evenly.
 
   enum Sort {
     rate @0;
@@ -454,6 +456,8 @@ struct Workers {
     idle @5;
     open @6;
     # Requests, pushes and appends without an answer: the slowest first.
+    worked @7;
+    waited @8;
   }
 }
 

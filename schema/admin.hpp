@@ -73,18 +73,29 @@ struct ask_erasure {
   std::vector<std::string> unkept{}; ///< SHA-256 of files that go unless somebody keeps them.
 };
 
-enum class worker_order : uint16_t { rate, waiting, memory, handled, age, idle, open };
+enum class worker_order : uint16_t {
+  rate,
+  waiting,
+  memory,
+  handled,
+  age,
+  idle,
+  open,
+  worked,
+  waited
+};
 
 /// By `worker_order`, as operators call them.
-inline constexpr std::array<std::string_view, 7> worker_order_names{
-  "rate", "waiting", "memory", "handled", "age", "idle", "open"};
+inline constexpr std::array<std::string_view, 9> worker_order_names{
+  "rate", "waiting", "memory", "handled", "age", "idle", "open", "worked", "waited"};
 
 struct list_workers {
   std::string kind{}; ///< Empty: all.
-  std::string of{};   ///< Of this user, or whose id begins with it.
+  std::string of{};   ///< Of this user, with this reference, or whose id begins with it.
   worker_order sort = worker_order::rate;
   uint32_t limit = 0;
-  uint32_t over_ms = 0; ///< What is counted for the rate.
+  uint32_t over_ms = 0;  ///< What is counted for the rate.
+  bool by_group = false; ///< Rooms, inboxes, sessions and the others share the limit evenly.
 };
 
 struct ask_figures {};

@@ -1,6 +1,6 @@
 @0xc5a1f2f1f3f0b7d2;
 
-# What rooms, inboxes, couriers and sessions of different nodes say to each other: the part of actors/core/mail/mail.hpp that may
+# What rooms, inboxes, outbox relays and sessions of different nodes say to each other: the part of actors/core/mail/mail.hpp that may
 # leave a node. Fields are only ever added; DO NOT RENUMBER.
 
 using Cxx = import "/capnp/c++.capnp";

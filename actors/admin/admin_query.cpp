@@ -485,6 +485,8 @@ void admin_query_state::time_is_up(const overdue& x) {
     return show_cases({});
   if (asks_nodes_)
     return show_answers();
+  if (names_)
+    return show_actors();
   if (resting_)
     return count_actors();
   if (std::holds_alternative<admin::list_workers>(question_))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/admin_endpoint.hpp"
+#include "actors/core/timeline/actor_names.hpp"
 #include "actors/core/timeline/listed_rows.hpp"
 #include "schema/admin.hpp"
 
@@ -25,7 +26,7 @@ namespace parley {
 /// that to sort twenty thousand actors stalls no connection. Quits when it has answered,
 /// which it does in any case.
 struct admin_query_state {
-  static constexpr const char* name = "survey";
+  static constexpr const char* name = "admin_query";
 
   explicit admin_query_state(admin_query_actor::pointer self) : self(self) {
     // nop
@@ -142,10 +143,14 @@ private:
   void purge_on(const std::vector<node_id>& up, std::vector<node_id> away);
   void show_purges();
 
+  // Actors (admin_query_actors.cpp).
   void count_actors();
   void count_again();
   void actors_counted();
   void add_who_is_always_there();
+  void choose_actors(const actors_count& before);
+  void read_actor_names();
+  void add_actor_names(const rows& x);
   void show_actors();
 
   void wait(std::chrono::milliseconds time);
@@ -190,7 +195,8 @@ private:
 
   std::vector<actor_info> actors_;
   std::shared_ptr<actors_count> counted_;
-  bool resting_ = false; ///< Between two counts.
+  bool resting_ = false;                   ///< Between two counts.
+  std::optional<core::actor_names> names_; ///< Of the actors in `found_`, once these are chosen.
 };
 
 /// Spawned by an admin session.

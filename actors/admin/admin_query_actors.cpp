@@ -1,38 +1,39 @@
 #include "actors/actor_info.hpp"
 #include "actors/admin/admin_query.hpp"
+#include "actors/admin/measured_actors.hpp"
 #include "actors/carry.hpp"
+#include "schema/admin/actor_rows.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
-// Who is at work: every actor of the node, counted twice for its messages per second.
+// The list of actors: counts all of them twice, chooses the rows, and reads their names.
 
 namespace parley {
 
 namespace {
 
-auto rank_by(admin::worker_order sort) {
-  return [sort](const actor_info& x) -> double {
-    switch (sort) {
-      case admin::worker_order::rate:
-        return x.per_second;
-      case admin::worker_order::waiting:
-        return static_cast<double>(x.waiting);
-      case admin::worker_order::memory:
-        return static_cast<double>(x.bytes);
-      case admin::worker_order::handled:
-        return static_cast<double>(x.handled);
-      case admin::worker_order::age:
-        return static_cast<double>(x.age.count());
-      case admin::worker_order::idle:
-        return static_cast<double>(x.idle.count());
-      case admin::worker_order::open:
-        return static_cast<double>(x.open);
-    }
-    return 0;
-  };
+/// The list goes without names if the store needs longer: an operator needs it most when the disk
+/// is slow.
+constexpr std::chrono::milliseconds actor_names_within{500};
+
+/// Keeps the longest list well below limits::session_queue_bytes.
+constexpr size_t actor_name_bytes = 128;
+
+/// Calls `use` with the conversation or the user whose actor a row shows, if there is one.
+template <class Use>
+void with_owner_of(const fact& row, Use use) {
+  auto kind = admin::text_in_row(row, "kind");
+  auto of = admin::text_in_row(row, "of");
+  if (auto room = parse_hex<conversation_id>(of); room && kind == "room")
+    use(*room);
+  else if (auto user = parse_hex<user_id>(of); user && kind == "inbox")
+    use(*user);
+  else if (!of.empty() && (kind == "inbox" || kind == "session"))
+    use(user_of(of));
 }
 
 } // namespace
@@ -55,8 +56,9 @@ void admin_query_state::count_again() {
 
 void admin_query_state::count_actors() {
   resting_ = false;
+  actor_timer::run_for(limits::workers_counted_for + limits::report_within); // For the next count.
   actors_.clear();
-  actors_.reserve(counted_->handled.size()); // There will be about as many.
+  actors_.reserve(counted_->of.size()); // There will be about as many.
   missing_ = shard_count + dir_->io_threads.size();
   for (auto& x : dir_->shards)
     self->send(x, ask_actors{});
@@ -66,6 +68,8 @@ void admin_query_state::count_actors() {
 }
 
 void admin_query_state::add(actors_report& x) {
+  if (resting_ || names_)
+    return; // Its count is over.
   actors_.insert(actors_.end(), std::move_iterator{x.items.begin()},
                  std::move_iterator{x.items.end()});
   if (--missing_ == 0)
@@ -75,23 +79,18 @@ void admin_query_state::add(actors_report& x) {
 void admin_query_state::actors_counted() {
   add_who_is_always_there();
   actors_count now{now_of(self).steady, {}};
-  now.handled.reserve(actors_.size());
+  now.of.reserve(actors_.size());
   for (auto& x : actors_)
-    now.handled.emplace(x.who, x.handled);
+    now.of.emplace(x.who, actors_count::totals{x.handled, x.times});
   auto before = std::exchange(*counted_, std::move(now));
-  if (!before.at)
-    return count_again();
-  auto seconds = std::chrono::duration<double>(*counted_->at - *before.at).count();
-  for (auto& x : actors_)
-    if (auto at = before.handled.find(x.who); at != before.handled.end())
-      x.per_second = static_cast<double>(x.handled - std::min(at->second, x.handled)) / seconds;
-  show_actors();
+  before.at ? choose_actors(before) : count_again();
 }
 
 void admin_query_state::add_who_is_always_there() {
-  auto add = [this](std::string_view kind, const auto& who, std::string of = {}) {
+  auto add = [this](std::string_view kind, const auto& who, std::optional<uint64_t> number = {},
+                    std::string of = {}) {
     if (who)
-      actors_.push_back(info_of(kind, who, std::move(of)));
+      actors_.push_back(info_of(kind, who, std::move(of), number));
   };
   add("journal", dir_->journal);
   add("archiver", endpoint_->archiver);
@@ -99,67 +98,65 @@ void admin_query_state::add_who_is_always_there() {
   add("dispatcher", dir_->dispatcher);
   add("screener", dir_->screener);
   add("notifier", dir_->notifier);
-  add("keeper", dir_->file_replicator);
+  add("file_replicator", dir_->file_replicator);
   add("controller", dir_->controller);
   add("fetcher", dir_->fetcher);
-  for (auto& x : dir_->history)
-    add("history", x);
-  for (auto& x : dir_->hashers)
-    add("hasher", x);
-  for (auto& x : dir_->io_threads)
-    add("gate", x.outgoing_router);
-  for (auto& x : endpoint_->listeners)
-    add("listener", x);
+  for (size_t i = 0; i < dir_->history.size(); ++i)
+    add("history", dir_->history[i], i);
+  for (size_t i = 0; i < dir_->hashers.size(); ++i)
+    add("hasher", dir_->hashers[i], i);
+  for (size_t i = 0; i < dir_->io_threads.size(); ++i)
+    add("outgoing_router", dir_->io_threads[i].outgoing_router, i);
+  for (size_t i = 0; i < endpoint_->listeners.size(); ++i)
+    add("listener", endpoint_->listeners[i], i);
   for (size_t i = 0; i < dir_->shards.size(); ++i)
-    add("shard", dir_->shards[i], std::to_string(i));
+    add("shard", dir_->shards[i], i, std::to_string(i));
   for (size_t i = 0; i < dir_->replicas.size(); ++i)
-    add("replica", dir_->replicas[i], "shard " + std::to_string(i));
+    add("replica", dir_->replicas[i], i, "shard " + std::to_string(i));
   for (auto& [node, who] : dir_->peers.all())
-    add("peer", who, "node " + std::to_string(node.value));
+    add("peer", who, node.value, "node " + std::to_string(node.value));
+}
+
+void admin_query_state::choose_actors(const actors_count& before) {
+  measured_actors all{std::move(actors_), before, *counted_->at - *before.at};
+  found_ = {{"node", dir_->self.value},
+            all.counts(),
+            all.summary(),
+            {"silent", missing_},
+            all.rows(std::get<admin::list_workers>(question_), dir_->self)};
+  names_.emplace();
+  for (auto& row : found_.back().facts)
+    with_owner_of(row, [this](auto id) { names_->want(id); });
+  wait(actor_names_within);
+  read_actor_names();
+}
+
+void admin_query_state::read_actor_names() {
+  load rows{.group = map_group, .queries = names_->next_queries()};
+  if (rows.queries.empty())
+    return show_actors();
+  auto reader = dir_->reader_of(rows, {});
+  detail::send_home(self, reader, std::move(rows));
+}
+
+void admin_query_state::add_actor_names(const rows& x) {
+  if (x.code != ec::none)
+    return show_actors();
+  names_->add(x.results);
+  read_actor_names();
 }
 
 void admin_query_state::show_actors() {
-  auto& wanted = std::get<admin::list_workers>(question_);
-  std::unordered_map<user_id, std::string_view> names;
-  for (auto& x : actors_)
-    if (x.kind == "session" && x.user)
-      names.emplace(x.user, x.of);
-  std::map<std::string_view, size_t> kinds;
-  for (auto& x : actors_) {
-    ++kinds[x.kind];
-    if (auto at = names.find(x.user); at != names.end() && x.kind != "session")
-      x.of = at->second;
+  auto has_names = false;
+  for (auto& row : found_.back().facts) {
+    std::string name;
+    with_owner_of(row, [this, &name](auto id) { name = names_->of(id); });
+    has_names = has_names || !name.empty();
+    row.facts.emplace_back("name", cut_to(name, actor_name_bytes));
   }
-  std::erase_if(actors_, [&wanted](const actor_info& x) {
-    return (!wanted.kind.empty() && x.kind != wanted.kind) || !x.of.starts_with(wanted.of);
-  });
-  auto first = actors_.begin();
-  auto end_of_shown =
-    first + std::min<ptrdiff_t>(std::min(wanted.limit, limits::workers_shown), std::ssize(actors_));
-  std::partial_sort(first, end_of_shown, actors_.end(),
-                    [rank = rank_by(wanted.sort)](const actor_info& a, const actor_info& b) {
-                      return std::pair{rank(b), a.who} < std::pair{rank(a), b.who};
-                    });
-  facts shown;
-  for (auto& x : std::span{first, end_of_shown})
-    shown.push_back({"actor",
-                     x.id,
-                     {{"kind", x.kind},
-                      {"of", x.of},
-                      {"waiting", x.waiting},
-                      {"open", x.open},
-                      {"handled", x.handled},
-                      {"rate", x.per_second},
-                      {"age", std::chrono::microseconds{x.age}},
-                      {"idle", std::chrono::microseconds{x.idle}},
-                      {"memory", fact::bytes{x.bytes}}}});
-  facts counts;
-  for (auto& [kind, count] : kinds)
-    counts.push_back({kind, count});
-  answer(facts{fact{"node", uint64_t{dir_->self.value}},
-               fact{"kinds", std::move(counts)},
-               {"silent", missing_},
-               {"actors", fact::list{actors_.size()}, std::move(shown)}});
+  if (has_names && endpoint_->is_first_list_of(by_, now_of(self).steady))
+    audited_ = "actors";
+  answer(std::move(found_));
 }
 
 } // namespace parley

@@ -33,6 +33,8 @@ void admin_query_state::list_on() {
 void admin_query_state::add(const rows& x) {
   if (cases_)
     return show_cases(x);
+  if (names_)
+    return add_actor_names(x);
   if (x.code != ec::none || x.results.empty())
     return refuse(x.code == ec::none ? ec::internal : x.code);
   listed_->add(x.results);

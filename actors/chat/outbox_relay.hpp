@@ -16,7 +16,7 @@ namespace parley {
 /// Lifecycle: spawned by its shard and linked to it. Loses nothing on death:
 /// the rows are on disk, and the next one takes them up.
 struct relay_state {
-  static constexpr const char* name = "courier";
+  static constexpr const char* name = "outbox_relay";
 
   explicit relay_state(relay_actor::pointer self) : self(self) {
     // nop

@@ -200,17 +200,17 @@ actors_report shard_state::show_actors() {
   result.items.reserve(rooms_awake() + inboxes_awake() + 1);
   core->awake_rooms().for_each([&result](conversation_id id, const auto& x) {
     if (x.who)
-      result.items.push_back(info_of("room", x.who, in_hex(id)));
+      result.items.push_back(info_of("room", x.who, in_hex(id), x.who->id()));
   });
   core->awake_inboxes().for_each([&result](user_id id, const auto& x) {
     if (!x.who)
       return;
-    auto& added = result.items.emplace_back(info_of("inbox", x.who, in_hex(id)));
+    auto& added = result.items.emplace_back(info_of("inbox", x.who, in_hex(id), x.who->id()));
     added.user = id;
   });
   if (core->relay())
-    result.items.push_back(
-      info_of("courier", core->relay(), "shard " + std::to_string(host.id.value)));
+    result.items.push_back(info_of("outbox_relay", core->relay(),
+                                   "shard " + std::to_string(host.id.value), host.id.value));
   return result;
 }
 

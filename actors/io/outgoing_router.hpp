@@ -19,7 +19,7 @@ class multiplexer;
 /// Lifecycle: spawned by the composition root as a broker without connections,
 /// before the listener; lives as long as the node.
 struct outgoing_router_state {
-  static constexpr const char* name = "gate";
+  static constexpr const char* name = "outgoing_router";
 
   explicit outgoing_router_state(outgoing_router_actor::broker_pointer self) : self(self) {
     // nop

@@ -365,7 +365,8 @@ void session_state::say_closed(ec why) {
 }
 
 actor_info session_state::show() const {
-  auto result = info_of("session", session_actor{self}, std::string{user()});
+  auto number = self->id() * dir_->io_threads.size() + dir_->thread_of(id_); // Ids are per thread.
+  auto result = info_of("session", session_actor{self}, std::string{user()}, number);
   result.id = id_.value;
   result.user = core->who().user;
   result.waiting = core->on_their_way();

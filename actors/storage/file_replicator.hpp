@@ -21,7 +21,7 @@ namespace parley {
 /// may ask of pieces (limits::node_piece_bytes), here and on other nodes. With a bucket it has
 /// threads that wait for that, and end with it.
 struct file_replicator_state {
-  static constexpr const char* name = "keeper";
+  static constexpr const char* name = "file_replicator";
 
   explicit file_replicator_state(file_replicator_actor::pointer self) : self(self) {
     // nop

@@ -1,6 +1,6 @@
 #include "schema/admin/merged_facts.hpp"
 
-#include "schema/limits/operators.hpp"
+#include "schema/admin/actor_rows.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -35,20 +35,6 @@ void add_up(facts& sums, facts more) {
     }
 }
 
-double column_of(const fact& actor, std::string_view name) {
-  auto at = std::ranges::find(actor.facts, name, &fact::name);
-  auto number = []<class T>(const T& x) -> double {
-    if constexpr (std::is_arithmetic_v<T>)
-      return static_cast<double>(x);
-    else if constexpr (std::is_same_v<T, fact::bytes>)
-      return static_cast<double>(x.count);
-    else if constexpr (std::is_same_v<T, std::chrono::microseconds>)
-      return static_cast<double>(x.count());
-    return 0;
-  };
-  return at == actor.facts.end() ? 0 : std::visit(number, at->value);
-}
-
 } // namespace
 
 facts merge_figures(std::vector<facts> of_nodes) {
@@ -76,11 +62,7 @@ facts merge_workers(std::vector<facts> of_nodes, const list_workers& asked) {
     std::erase_if(x, [](const fact& y) { return y.name == "node" || y.name == "actors"; });
     add_up(sums, std::move(x));
   }
-  auto sort = std::min(static_cast<size_t>(asked.sort), worker_order_names.size() - 1);
-  std::ranges::stable_sort(shown, std::greater{}, [sort](const fact& x) {
-    return column_of(x, worker_order_names[sort]);
-  });
-  shown.resize(std::min<size_t>({shown.size(), asked.limit, limits::workers_shown}));
+  keep_first_rows(shown, asked);
   sums.emplace_back("actors", all, std::move(shown));
   return sums;
 }

@@ -177,7 +177,8 @@ def is_actor_header(header: str, files: Container[str]) -> bool:
     return (re.fullmatch(r"actors/(?!core/|threads/)(\w+/)?\w+\.hpp", header) is not None
             and not header.startswith(("actors/webhooks/http_client", "actors/push/push_client",
                                        "actors/previews/preview_client", "actors/io/multiplexer",
-                                       "actors/io/socket_batch", "actors/storage/erasure_rounds"))
+                                       "actors/io/socket_batch", "actors/storage/erasure_rounds",
+                                       "actors/admin/measured_actors"))
             and header.replace(".hpp", ".cpp") in files)
 
 

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/render/show_answer.hpp"
 
+#include <clocale>
 #include <csignal>
 
 #include <unistd.h>
@@ -10,6 +11,7 @@
 int main(int argc, char** argv) {
   using namespace parley::ctl;
   std::signal(SIGPIPE, SIG_IGN);
+  std::setlocale(LC_CTYPE, "C.UTF-8"); // For the widths of names in tables.
   try {
     auto how = parse_options(argc, argv);
     // Scripts have never been asked, so only a terminal is.

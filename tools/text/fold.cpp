@@ -106,6 +106,27 @@ std::string fold(std::string_view text, size_t columns) {
   }
 }
 
+size_t columns_of(std::string_view text) {
+  size_t result = 0;
+  for (character c; !text.empty(); text.remove_prefix(c.bytes)) {
+    c = first_of(text);
+    result += width_of(c.code);
+  }
+  return result;
+}
+
+std::string_view first_columns(std::string_view text, size_t columns) {
+  size_t bytes = 0;
+  for (size_t used = 0; bytes < text.size();) {
+    auto c = first_of(text.substr(bytes));
+    used += width_of(c.code);
+    if (used > columns)
+      break;
+    bytes += c.bytes;
+  }
+  return text.substr(0, bytes);
+}
+
 size_t terminal_columns() {
   winsize size{};
   return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;

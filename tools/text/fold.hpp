@@ -12,6 +12,12 @@ namespace parley::text {
 /// Colours count nothing.
 std::string fold(std::string_view text, size_t columns);
 
+/// Returns how many columns of a terminal a printable text takes.
+size_t columns_of(std::string_view text);
+
+/// Returns the longest beginning of a printable text that fits into so many columns.
+std::string_view first_columns(std::string_view text, size_t columns);
+
 /// Of the terminal at standard output; 0 if it is none.
 size_t terminal_columns();
 

@@ -56,6 +56,7 @@ class Top(unittest.TestCase):
         self.sees("by waiting, journal")
         self.press("j", "k", "Enter")  # There is only one.
         self.sees("any key goes back")
+        self.sees("last-write")
         self.press("Space")
         self.sees("STAGE")
         self.press("d")

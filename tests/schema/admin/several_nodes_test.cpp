@@ -1,3 +1,4 @@
+#include "schema/admin/actor_rows.hpp"
 #include "schema/admin/admin_rights.hpp"
 #include "schema/admin/admin_scope.hpp"
 #include "schema/admin/merged_facts.hpp"
@@ -35,6 +36,19 @@ BOOST_AUTO_TEST_CASE(the_busiest_actors_of_all_nodes_are_kept_with_their_nodes) 
     nodes.push_back(std::get<int64_t>(actor.facts.front().value));
   BOOST_TEST((nodes == std::vector<int64_t>{2, 1, 2}));
   BOOST_TEST(std::get<fact::list>(merged.back().value).count == 20u);
+}
+
+BOOST_AUTO_TEST_CASE(busy_shards_of_one_node_do_not_displace_the_room_of_another) {
+  auto of_node = [](int node, std::string_view kind, double rate) {
+    facts rows(3, {"actor", 1, {{"kind", kind}, {"rate", rate}}});
+    return facts{{"node", node}, {"actors", fact::list{3}, rows}};
+  };
+  auto merged = admin::merge_workers({of_node(1, "shard", 900), of_node(2, "room", 1)},
+                                     {.limit = 3, .by_group = true});
+  std::vector<std::string_view> kinds;
+  for (auto& row : merged.back().facts)
+    kinds.push_back(admin::text_in_row(row, "kind"));
+  BOOST_TEST((kinds == std::vector<std::string_view>{"room", "room", "shard"}));
 }
 
 BOOST_AUTO_TEST_CASE(only_nodes_hold_leaders_and_note_backups) {

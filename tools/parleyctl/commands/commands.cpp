@@ -9,11 +9,13 @@
 #include "tools/client/secret_file.hpp"
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/ask.hpp"
+#include "tools/parleyctl/commands/inspect_actor.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/names.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 #include "tools/parleyctl/top/top.hpp"
+#include "tools/text/printable.hpp"
 
 #include <CLI/CLI.hpp>
 #include <charconv>
@@ -189,12 +191,19 @@ void commands::add_actors(CLI::App& app) {
   auto question = [this](double seconds) {
     auto& names = admin::worker_order_names;
     auto sort = std::find(names.begin(), names.end(), said_.sort) - names.begin();
-    auto of = admin::is_marked_room(said_.name) ? in_hex(conversation_named(out_, said_.name))
-                                                : names_at_node(out_).user(said_.name);
-    out_.question = admin::list_workers{said_.kind, of, static_cast<admin::worker_order>(sort),
-                                        said_.limit, static_cast<uint32_t>(seconds * 1000)};
+    auto is_conversation =
+      admin::is_marked_room(said_.name)
+      || (said_.name.find(',') != std::string::npos && check_conversation(said_.name).empty());
+    auto of = is_conversation ? in_hex(conversation_named(out_, said_.name))
+                              : names_at_node(out_).user(said_.name);
+    out_.question = admin::list_workers{.kind = std::string{admin::released_name_of(said_.kind)},
+                                        .of = of,
+                                        .sort = static_cast<admin::worker_order>(sort),
+                                        .limit = said_.limit,
+                                        .over_ms = static_cast<uint32_t>(seconds * 1000),
+                                        .by_group = !out_.json};
   };
-  auto list = add(app, "actors", "Lists running actors and their load",
+  auto list = add(app, "actors", "Shows the load of each kind of actor, and the busiest actors",
                   [this, question] { question(said_.list_over); });
   auto top = add(app, "top", "Shows a live view of actors, rates and latencies", [this, question] {
     question(said_.top_over);
@@ -205,7 +214,7 @@ void commands::add_actors(CLI::App& app) {
     to->add_option("--kind", said_.kind,
                    "Only actors of this kind, such as session, room, inbox, shard or journal");
     to->add_option("--of", said_.name,
-                   "Only actors of this user or key:KEY, or with this id prefix");
+                   "Only actors of this user, key:KEY or USER,USER, or with this id prefix");
     to->add_option("--sort", said_.sort, "Sorts by this column, highest first")
       ->check(CLI::IsMember(std::vector<std::string>{admin::worker_order_names.begin(),
                                                      admin::worker_order_names.end()}))
@@ -225,7 +234,24 @@ void commands::add_actors(CLI::App& app) {
 }
 
 void commands::add_inspect(CLI::App& app) {
-  auto inspect = group(app, "inspect", "Shows the state of a user, room or other actor");
+  auto inspect = app.add_subcommand("inspect", "Shows the state of a user, room or other actor");
+  inspect->fallthrough()->require_subcommand(0, 1)->validate_positionals();
+  inspect->add_option("ACTOR", said_.actor, "As `actors` and `top` show it, such as room/355@1")
+    ->check([](const std::string& text) { // Any other word is a mistyped command.
+      return text.find_first_of("/@") == text.npos ? "not a reference" : "";
+    });
+  inspect->callback([this, inspect] {
+    if (said_.actor.empty() == inspect->get_subcommands().empty())
+      throw CLI::ValidationError{"inspect takes either an actor, such as room/355@1, or a command, "
+                                 "such as user NAME"};
+    if (said_.actor.empty())
+      return;
+    auto actor = admin::actor_reference::parse(said_.actor);
+    if (!actor)
+      throw CLI::ValidationError{text::printable(said_.actor)
+                                 + " is neither KIND/NUMBER@NODE nor KIND@NODE"};
+    out_.job = [actor](const options& how) { return inspect_actor(how, *actor); };
+  });
   auto look_at = [this](auto whom) { out_.question = admin::give_command{whom, inspect_state{}}; };
   add_to_user(*inspect, "user", "A user's account, online devices and pending deliveries",
               [] { return inspect_state{}; });

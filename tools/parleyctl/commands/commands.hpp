@@ -22,6 +22,7 @@ private:
     std::string id;
     std::string device;
     std::string kind;
+    std::string actor;
     std::string tenant;
     std::string sort = "rate";
     std::vector<std::string> scopes;

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/render/render_facts.hpp"
 
 #include "tools/parleyctl/render/render.hpp"
+#include "tools/text/fold.hpp"
 #include "tools/text/printable.hpp"
 
 #include <algorithm>
@@ -49,8 +50,8 @@ struct value_words {
     if (us >= 60e6)
       return in_time(static_cast<uint64_t>(x.count()) / 1000);
     char text[32];
-    std::snprintf(text, sizeof text, us < 1e6 ? "%.1f ms" : "%.1f s",
-                  us < 1e6 ? us / 1e3 : us / 1e6);
+    auto format = us >= 1e6 ? "%.1f s" : us > 0 && us < 1e3 ? "%.2f ms" : "%.1f ms";
+    std::snprintf(text, sizeof text, format, us < 1e6 ? us / 1e3 : us / 1e6);
     return text;
   }
 
@@ -167,13 +168,13 @@ std::string facts_table(const facts& items, size_t width, std::string_view kept)
   for (auto& item : items) {
     auto& row = rows.emplace_back(std::vector{in_words(item.value)});
     for (auto& x : item.facts)
-      row.push_back(in_words(x.value));
+      row.push_back(std::holds_alternative<std::monostate>(x.value) ? "-" : in_words(x.value));
     row.resize(rows.front().size());
   }
   std::vector<size_t> widths(rows.front().size());
   for (auto& row : rows)
     for (size_t i = 0; i < widths.size(); ++i)
-      widths[i] = std::max(widths[i], row[i].size());
+      widths[i] = std::max(widths[i], text::columns_of(row[i]));
   std::string others;
   auto shown = columns_that_fit(rows.front(), widths, width, kept, others);
   std::string result;
@@ -183,8 +184,9 @@ std::string facts_table(const facts& items, size_t width, std::string_view kept)
       if (&row == &rows.front())
         std::transform(cell.begin(), cell.end(), cell.begin(),
                        [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-      auto words = i > 0 && std::holds_alternative<std::string>(items.front().facts[i - 1].value);
-      std::string rest(widths[i] - cell.size(), ' ');
+      auto& first = i == 0 ? items.front() : items.front().facts[i - 1];
+      auto words = std::holds_alternative<std::string>(first.value);
+      std::string rest(widths[i] - text::columns_of(cell), ' ');
       result += i == 0 ? "" : gap;
       result += words ? cell + rest : rest + cell;
     }
@@ -195,20 +197,15 @@ std::string facts_table(const facts& items, size_t width, std::string_view kept)
   return others.empty() ? result : result + "(wider windows and --json have " + others + ")\n";
 }
 
-std::string actors_lines(const facts& x, size_t width, std::string_view sorted_by) {
-  auto list = find_fact(x, "actors");
-  auto result = list == nullptr ? std::string{} : facts_table(list->facts, width, sorted_by);
-  if (auto silent = static_cast<size_t>(number_in(x, "silent")); silent != 0)
-    result += std::to_string(silent) + " of the shards and I/O threads did not answer: "
-              + "their rooms, inboxes and sessions are missing\n";
-  if (auto nodes = find_fact(x, "silent-nodes"))
-    result += "silent nodes: " + joined(nodes->facts, 0) + "\n";
-  return result;
-}
-
 const fact* find_fact(const facts& in, std::string_view name) {
   auto at = std::find_if(in.begin(), in.end(), [name](const fact& x) { return x.name == name; });
   return at == in.end() ? nullptr : &*at;
+}
+
+const facts& facts_below(const facts& in, std::string_view name) {
+  static const facts nothing;
+  auto found = find_fact(in, name);
+  return found == nullptr ? nothing : found->facts;
 }
 
 double number_in(const facts& in, std::string_view name) {

@@ -4,8 +4,8 @@
 #include "tools/parleyctl/ask.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/render/render.hpp"
+#include "tools/parleyctl/render/render_actors.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
-#include "tools/parleyctl/top/top.hpp"
 
 #include <algorithm>
 
@@ -25,7 +25,7 @@ std::string reply_lines(const options& how, const admin::reply_body& x) {
     return {};
   auto workers = std::get_if<admin::list_workers>(&how.question);
   return workers == nullptr ? facts_lines(*found, width())
-                            : actors_lines(*found, width(), sorted_by(*workers));
+                            : actors_lines(*found, *workers, width());
 }
 
 /// Leaves that one of a user's devices; false if there is none.

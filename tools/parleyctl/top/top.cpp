@@ -1,8 +1,10 @@
 #include "tools/parleyctl/top/top.hpp"
 
+#include "schema/admin/actor_rows.hpp"
 #include "tools/parleyctl/ask.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/render/render.hpp"
+#include "tools/parleyctl/render/render_actors.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 #include "tools/parleyctl/top/top_screen.hpp"
 
@@ -41,14 +43,6 @@ std::string format(const char* how, const Args&... args) {
   return text;
 }
 
-std::vector<std::string> lines_of(const std::string& text) {
-  std::vector<std::string> result;
-  std::istringstream in{text};
-  for (std::string line; std::getline(in, line);)
-    result.push_back(line);
-  return result;
-}
-
 /// What `share` of all that came since `before` are below.
 uint64_t percentile(const facts& now, const facts& before, double share) {
   auto count = [&](size_t i) {
@@ -66,13 +60,15 @@ uint64_t percentile(const facts& now, const facts& before, double share) {
   return 0;
 }
 
-const facts& list_in(const facts& in, std::string_view name) {
-  static const facts nothing;
-  auto found = find_fact(in, name);
-  return found == nullptr ? nothing : found->facts;
-}
-
 } // namespace
+
+std::vector<std::string> lines_of(const std::string& text) {
+  std::vector<std::string> result;
+  std::istringstream in{text};
+  for (std::string line; std::getline(in, line);)
+    result.push_back(line);
+  return result;
+}
 
 void top_view::add(facts figures, facts workers, double seconds) {
   before_ = std::exchange(now_, std::move(figures));
@@ -87,28 +83,30 @@ double top_view::rate(std::string_view counter) const {
 
 double top_view::refused() const {
   double result = 0;
-  for (auto& x : list_in(now_, "parley_requests_refused_total"))
+  for (auto& x : facts_below(now_, "parley_requests_refused_total"))
     result += std::get<double>(x.value);
-  for (auto& x : list_in(before_, "parley_requests_refused_total"))
+  for (auto& x : facts_below(before_, "parley_requests_refused_total"))
     result -= std::get<double>(x.value);
   return before_.empty() ? 0 : std::max(result, 0.0) / seconds_;
 }
 
 std::vector<top_view::stage_times> top_view::stages() const {
   std::vector<stage_times> result;
-  auto& earlier = list_in(before_, stage_figure);
-  for (auto& x : list_in(now_, stage_figure)) {
-    auto& last = list_in(earlier, x.name);
+  auto& earlier = facts_below(before_, stage_figure);
+  for (auto& x : facts_below(now_, stage_figure)) {
+    auto& last = facts_below(earlier, x.name);
     result.push_back(
       {x.name,
-       std::max(number_in(list_in(now_, stage_figure), x.name) - number_in(earlier, x.name), 0.0)
+       std::max(number_in(facts_below(now_, stage_figure), x.name) - number_in(earlier, x.name),
+                0.0)
          / seconds_,
        percentile(x.facts, last, 0.5), percentile(x.facts, last, 0.99)});
   }
   return result;
 }
 
-std::vector<std::string> top_view::head() const {
+std::vector<std::string> top_view::head(const admin::list_workers& asked, size_t width,
+                                        size_t most_kinds) const {
   auto number = [this](std::string_view name) { return number_in(now_, name); };
   auto bytes = [&number](std::string_view name) {
     return in_bytes(static_cast<uint64_t>(number(name)));
@@ -116,7 +114,7 @@ std::vector<std::string> top_view::head() const {
   auto batches = rate("parley_journal_batches_total");
   auto appends = rate("parley_journal_appends_total");
   std::string silent;
-  for (auto& node : list_in(now_, "silent-nodes"))
+  for (auto& node : facts_below(now_, "silent-nodes"))
     silent += "  node " + in_words(node.value) + " is silent";
   std::vector<std::string> result{
     format("%s  %s clients  awake %s rooms, %s inboxes%s",
@@ -136,27 +134,35 @@ std::vector<std::string> top_view::head() const {
     format("cpu %.0f%%  memory %s  files %.0f of %.0f  disk %s free",
            100 * rate("process_cpu_seconds_total"), bytes("process_resident_memory_bytes").c_str(),
            number("process_open_fds"), number("process_max_fds"),
-           bytes("parley_store_free_bytes").c_str()),
-    "",
-    format("%-10s %12s %12s %12s", "STAGE", "PER SECOND", "P50", "P99")};
-  for (auto& x : stages())
-    result.push_back(format("%-10s %12s %12s %12s", std::string{x.name}.c_str(),
-                            with_commas(x.per_second).c_str(), in_ms(x.p50_us).c_str(),
-                            in_ms(x.p99_us).c_str()));
+           bytes("parley_store_free_bytes").c_str())};
+  auto summary = lines_of(summary_lines(workers_, asked, width, most_kinds));
+  auto times = stage_table();
+  result.insert(result.begin() + 1, summary.begin(), summary.end());
+  result.insert(result.end(), times.begin(), times.end());
   return result;
 }
 
-std::vector<std::string> top_view::table(size_t width, std::string_view sorted_by) const {
-  return lines_of(facts_table(list_in(workers_, "actors"), width, sorted_by));
+/// It has a column for each stage, which leaves most of a small terminal to the actors.
+std::vector<std::string> top_view::stage_table() const {
+  std::vector<std::string> result{"STAGE     ", "per second", "p50       ", "p99       "};
+  for (auto& x : stages()) {
+    auto line = result.begin();
+    for (auto& cell :
+         {std::string{x.name}, with_commas(x.per_second), in_ms(x.p50_us), in_ms(x.p99_us)})
+      *line++ += format(" %8s", cell.c_str());
+  }
+  return result;
 }
 
-const fact* top_view::actor(size_t line) const {
-  auto& all = list_in(workers_, "actors");
-  return line >= 1 && line <= all.size() ? &all[line - 1] : nullptr;
+facts top_view::actors(admin::list_workers asked, size_t most) const {
+  auto result = facts_below(workers_, "actors");
+  asked.limit = static_cast<uint32_t>(std::min<size_t>(asked.limit, most));
+  admin::keep_first_rows(result, asked);
+  return result;
 }
 
 bool top_view::has_kind(std::string_view name) const {
-  return find_fact(list_in(workers_, "kinds"), name) != nullptr;
+  return find_fact(facts_below(workers_, "kinds"), admin::released_name_of(name)) != nullptr;
 }
 
 nlohmann::json top_view::json() const {
@@ -173,10 +179,6 @@ nlohmann::json top_view::json() const {
   return result;
 }
 
-std::string_view sorted_by(const admin::list_workers& x) {
-  return admin::worker_order_names[static_cast<size_t>(x.sort)];
-}
-
 int run_top(const options& how) {
   std::string key;
   if (auto read = read_admin_key(how, key); !read.ok())
@@ -189,11 +191,10 @@ int run_top(const options& how) {
     if (auto wrong = source.next(view); wrong.status != done)
       return fail(wrong.status, wrong.text);
     std::string text;
-    for (auto& lines : {view.head(), view.table(width(), sorted_by(source.chosen()))}) {
-      for (auto& line : lines)
-        text += line + "\n";
-      text += "\n";
-    }
+    auto asked = source.chosen();
+    for (auto& line : view.head(asked, width()))
+      text += line + "\n";
+    text += "\n" + actors_table(view.actors(asked), asked, width()) + "\n";
     if (auto printed = how.json ? print(view.json()) : print(text); printed != done)
       return printed;
   }

@@ -25,17 +25,16 @@ public:
     return workers_.empty();
   }
 
-  /// How the node is, and how long messages take at each stage.
-  std::vector<std::string> head() const;
+  /// The summary by kind with at most so many rows, the node's rates, and how long messages take
+  /// at each stage.
+  std::vector<std::string> head(const admin::list_workers& asked, size_t width,
+                                size_t most_kinds = SIZE_MAX) const;
 
-  /// The title of the table, and a line for each actor; as facts_table.
-  std::vector<std::string> table(size_t width, std::string_view sorted_by) const;
+  /// The actors that are shown if only so many fit.
+  facts actors(admin::list_workers asked, size_t most = SIZE_MAX) const;
 
   /// For scripts: rates and percentiles by name, and the actors.
   nlohmann::json json() const;
-
-  /// The actor of that line of the table, from 1; null if there is none.
-  const fact* actor(size_t line) const;
 
   /// Whether the node has actors of that kind.
   bool has_kind(std::string_view name) const;
@@ -51,6 +50,7 @@ private:
   double rate(std::string_view counter) const;
   double refused() const;
   std::vector<stage_times> stages() const;
+  std::vector<std::string> stage_table() const;
 
   facts now_;
   facts before_;
@@ -58,8 +58,7 @@ private:
   double seconds_ = 0;
 };
 
-/// The column by which they are sorted.
-std::string_view sorted_by(const admin::list_workers& x);
+std::vector<std::string> lines_of(const std::string& text);
 
 /// Shows it until somebody presses q, or prints it where there is no terminal.
 int run_top(const options& how);

@@ -1,15 +1,17 @@
 #include "tools/parleyctl/top/top_screen.hpp"
 
+#include "schema/admin/actor_rows.hpp"
 #include "schema/id_text.hpp"
+#include "tools/parleyctl/commands/inspect_actor.hpp"
 #include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/render/render_actors.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
+#include "tools/text/fold.hpp"
 
 #include <algorithm>
 #include <atomic>
 #include <clocale>
 #include <mutex>
-#include <optional>
-#include <sstream>
 #include <string>
 #include <thread>
 #include <vector>
@@ -107,12 +109,13 @@ public:
     return pressed == 'y';
   }
 
-  static void put(int line, const std::string& text, bool marked = false) {
+  static void put(int line, const std::string& words, bool marked = false) {
     if (line >= LINES)
       return;
     if (marked)
       attron(A_REVERSE);
-    mvaddnstr(line, 0, text.c_str(), COLS);
+    auto fitting = text::first_columns(words, static_cast<size_t>(COLS));
+    mvaddnstr(line, 0, fitting.data(), static_cast<int>(fitting.size()));
     if (marked)
       attroff(A_REVERSE);
   }
@@ -179,7 +182,7 @@ private:
         break;
       case KEY_DOWN:
       case 'j':
-        chosen_ += shown_.actor(chosen_ + 1) != nullptr;
+        chosen_ += chosen_ < rows_.size();
         break;
       case ' ':
         paused_ = !paused_;
@@ -191,15 +194,13 @@ private:
         if (shown_.empty())
           break; // Kinds are not known yet.
         guard.unlock();
-        filter(screen::ask("only this kind, or names that begin with (nothing: all): "));
+        filter(screen::ask("only this kind, or users that begin with (nothing: all): "));
         break;
       case '\n':
       case 'd':
-        if (auto who = shown_.actor(chosen_)) {
-          auto copy = *who;
-          guard.unlock();
-          use(copy, key == 'd');
-        }
+        guard.unlock();
+        if (chosen_ <= rows_.size())
+          key == 'd' ? disconnect(rows_[chosen_ - 1]) : look_at(rows_[chosen_ - 1]);
         break;
       default:
         break;
@@ -218,55 +219,33 @@ private:
     std::lock_guard guard{mutex_};
     auto is_kind = shown_.has_kind(typed);
     auto whom = source_.chosen();
-    whom.kind = is_kind ? typed : "";
+    whom.kind = is_kind ? admin::released_name_of(typed) : "";
     whom.of = is_kind ? "" : typed;
     source_.choose(std::move(whom));
     chosen_ = 1;
   }
 
-  /// Looks at it, or disconnects whose it is.
-  void use(const fact& actor, bool kicks) {
-    auto to = addressee_of(actor);
-    if (!to)
-      return say("there is no more to know of this one");
-    if (kicks && !std::holds_alternative<std::string>(*to))
+  void look_at(const fact& actor) {
+    say(actor_lines(actor, ask_for_state(how_, key_, actor), static_cast<size_t>(COLS)));
+  }
+
+  /// Disconnects the user of a session or an inbox.
+  void disconnect(const fact& actor) {
+    auto kind = admin::text_in_row(actor, "kind");
+    std::string user{admin::text_in_row(actor, "of")};
+    if (user.empty() || (kind != "session" && (kind != "inbox" || parse_hex<user_id>(user))))
       return say("only users with a device here can be disconnected");
-    if (kicks && !screen::confirms("disconnect " + std::get<std::string>(*to) + "? (y/n) "))
+    auto name = in_words(shown_actor(actor).facts.front().value);
+    if (!screen::confirms("disconnect " + name + "? (y/n) "))
       return;
-    admin_connection once{how_, key_};
-    auto answer = kicks ? once.ask(admin::give_command{*to, disconnect_devices{}})
-                        : once.ask(admin::give_command{*to, inspect_state{}});
+    auto answer = admin_connection{how_, key_}.ask(admin::give_command{user, disconnect_devices{}});
     auto found = std::get_if<facts>(&answer.body);
     say(found == nullptr ? answer.text : facts_lines(*found, static_cast<size_t>(COLS)));
   }
 
-  static std::optional<admin::addressee> addressee_of(const fact& actor) {
-    auto word = [&actor](std::string_view name) {
-      auto found = find_fact(actor.facts, name);
-      return found == nullptr ? std::string{} : in_words(found->value);
-    };
-    auto kind = word("kind");
-    auto of = word("of");
-    if (kind == "room")
-      if (auto id = parse_hex<conversation_id>(of))
-        return *id;
-    if (kind == "inbox")
-      if (auto id = parse_hex<user_id>(of))
-        return *id;
-    if ((kind == "session" || kind == "inbox") && of != "-")
-      return of;
-    if (kind == "shard")
-      return shard_id{static_cast<uint8_t>(std::atoi(of.c_str()))};
-    if (kind == "journal")
-      return admin::the_journal{};
-    return std::nullopt;
-  }
-
   void say(const std::string& text) {
     std::lock_guard guard{mutex_};
-    std::istringstream in{text};
-    for (std::string line; std::getline(in, line);)
-      page_.push_back(line);
+    page_ = lines_of(text);
   }
 
   void draw() {
@@ -280,11 +259,17 @@ private:
       refresh();
       return;
     }
-    for (auto& x : shown_.head())
+    constexpr auto fixed_lines = 15; // The kinds get a third of the others, the actors the rest.
+    auto asked = source_.chosen();
+    auto columns = static_cast<size_t>(COLS);
+    auto kinds = static_cast<size_t>(std::max((LINES - fixed_lines) / 3, 1));
+    for (auto& x : shown_.head(asked, columns, kinds))
       screen::put(line++, x);
     screen::put(line++, who_is_shown() + (paused_ ? "  STOPPED" : ""));
+    rows_ = shown_.actors(asked, static_cast<size_t>(std::max(LINES - line - 2, 1)));
+    chosen_ = std::clamp<size_t>(rows_.size(), 1, chosen_);
     size_t row = 0;
-    for (auto& x : shown_.table(static_cast<size_t>(COLS), sorted_by(source_.chosen()))) {
+    for (auto& x : lines_of(actors_table(rows_, asked, columns))) {
       if (line < LINES - 1)
         screen::put(line++, x, row != 0 && row == chosen_);
       ++row;
@@ -297,7 +282,7 @@ private:
     auto whom = source_.chosen();
     std::string result{"by "};
     result += sorted_by(whom);
-    for (auto& only : {whom.kind, whom.of})
+    for (auto& only : {std::string{admin::source_name_of(whom.kind)}, whom.of})
       if (!only.empty())
         result += ", " + only;
     return result;
@@ -311,6 +296,7 @@ private:
   top_view shown_; ///< The rest is of both.
   answer wrong_;
   std::vector<std::string> page_;
+  facts rows_; ///< The actors on the screen. Only the thread that draws uses them.
   size_t chosen_ = 1;
   bool paused_ = false;
   std::atomic<bool> over_{false};

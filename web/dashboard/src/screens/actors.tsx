@@ -12,10 +12,21 @@ import { Heading, Query, Show, Trouble } from "../ui/parts.js";
 import { Table } from "../ui/table.js";
 
 const measures = {
-  waiting: count, open: count, handled: count, rate: count, age: duration, idle: duration, memory: bytes,
+  rate: count, worked: duration, waited: duration, waiting: count, memory: bytes, open: count, handled: count,
+  age: duration, idle: duration,
 };
 
-type Actor = Record<keyof typeof measures, number> & { actor: string; kind: string; of: string; node?: number };
+type Measure = keyof typeof measures;
+
+/** Nodes of earlier releases have no `reference`, `name`, `worked` and `waited`. */
+type Actor = Partial<Record<Measure, number | null>> &
+  { actor: string; kind: string; of: string; node?: number; reference?: string; name?: string };
+
+/** Shows a dash for what is not measured, which for memory is 0. */
+function measured(x: Actor, name: Measure): string {
+  const value = x[name];
+  return typeof value !== "number" || (name === "memory" && value === 0) ? "–" : measures[name](value);
+}
 
 interface Listed { actors: Actor[]; actors_count?: number; node?: number; silent_nodes?: number[] }
 
@@ -40,13 +51,13 @@ function AllActors({ query: { kind, of, sort = "rate" } }: Route) {
     <Trouble text={silent_nodes && `The actors of node ${silent_nodes.join(", ")} are missing: it does not answer.`} />
     <Table label="Actors" rows={actors} empty="No actor fits." columns={[
       { title: "Node", cell: x => x.node ?? node },
-      { title: "Kind", cell: x => x.kind },
-      { title: "Of", cell: x => {
+      { title: "Actor", cell: x => x.reference ?? x.kind },
+      { title: "Name", cell: x => {
         const href = hrefOfActor(x, x.node ?? node!);
-        return href ? <a href={href}>{x.of || x.kind}</a> : x.of;
+        return href ? <a href={href}>{x.name || x.of || x.kind}</a> : x.of;
       } },
-      ...Object.entries(measures).map(([name, format]) => ({
-        title: inWords(name), cell: (x: Actor) => format(x[name as "rate"]), number: true,
+      ...Object.keys(measures).map(name => ({
+        title: inWords(name), cell: (x: Actor) => measured(x, name as Measure), number: true,
         sortAt: hrefWith({ sort: name }), sorted: name === sort,
       })),
     ]} />
