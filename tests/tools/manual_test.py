@@ -156,6 +156,16 @@ class Manual(unittest.TestCase):
                        or (anchor and anchor not in anchors_of(ROOT / path))]
         self.assert_none(broken)
 
+    def test_the_architecture_names_every_file_that_includes_internals_of_caf(self) -> None:
+        page = ROOT / "docs/internals/architecture.md"
+        listed = re.findall(r"(\w+)\.(?:\*|[ch]pp)`",
+                            page.read_text().split("## The CAF version")[1].split("\n## ")[0])
+        internals = re.compile(r"#include <caf/(detail/|intrusive/|scheduler/|io/network/|io/basp"
+                               r"|io/scribe|mailbox_element|resumable)")
+        self.assert_none([(page, x.name) for folder in ("actors", "node")
+                          for x in (ROOT / folder).rglob("*.?pp")
+                          if internals.search(x.read_text()) and x.stem not in listed])
+
     def test_the_contents_list_every_page(self) -> None:
         contents = ROOT / "docs/README.md"
         pages = {f"{x.parent.name}/{x.name}" for x in PAGES if x.parents[1] == contents.parent}
