@@ -255,10 +255,12 @@ void node::rule_web(const node_options& options) {
       chat->add(x.path, {x.type, x.plain, x.packed});
   auto library = find_embedded("library", "/parley-1.js");
   auto sealed = find_embedded("library", "/parley-sealed.js");
+  auto schema = find_embedded("library", "/client.capnp");
   for (auto rules : {&dir_->web, &dir_->web_behind_proxy}) {
     rules->chat = chat;
     rules->library = {library.type, library.plain, library.packed};
     rules->sealed_library = {sealed.type, sealed.plain, sealed.packed};
+    rules->schema = {schema.type, schema.plain, schema.packed};
     rules->sign_in_url = options.sign_in_url;
     rules->compresses = !options.no_compression;
     rules->request_key = [this] {

@@ -16,6 +16,7 @@ bundle() {
 library() {
   bundle client/src/index.ts --format=esm --outfile="$sites/library/parley-1.js"
   bundle client/src/sealed.ts --format=esm --outfile="$sites/library/parley-sealed.js"
+  cp ../schema/client.capnp "$sites/library"
 }
 
 # Prints the paths of the chat's assets that pass these tests of find.
@@ -62,6 +63,7 @@ type_of() {
   case $1 in
     *.html) echo text/html ;;
     *.js) echo text/javascript ;;
+    *.capnp) echo text/plain ;;
     *.css) echo text/css ;;
     *.png) echo image/png ;;
     *.svg) echo image/svg+xml ;;

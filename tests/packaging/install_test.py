@@ -47,6 +47,10 @@ class InstallTest(Installed):
         with Node("--config", str(self.place / "all.toml")) as node:
             self.assertTrue(node.register("ada"))
 
+    def test_the_schema_for_clients_compiles_where_it_is_installed(self) -> None:
+        self.assertIn("struct ClientFrame", output_of(
+            "capnp", "compile", "-ocapnp", self.prefix / "share/parley/client.capnp"))
+
     def test_manuals_have_every_option_and_no_warning(self) -> None:
         for name, section in (PROGRAMS | {"parley.toml": 5}).items():
             page = self.prefix / f"share/man/man{section}/{name}.{section}"

@@ -118,6 +118,7 @@ class Manual(unittest.TestCase):
     def test_every_script_exists(self) -> None:
         scripts = {name for folder in ("packaging", "tests", "tools", "web")
                    for name in self.files_below(ROOT / folder)}
+        scripts.add("chat.py")  # The reader saves it from docs/build/protocol.md.
         self.assert_none([(page, x[1]) for page, x in named(SCRIPT) if x[1] not in scripts])
 
     @staticmethod

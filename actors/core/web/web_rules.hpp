@@ -32,6 +32,7 @@ struct web_rules {
   std::shared_ptr<const web_page> chat{}; ///< For who has no client; none: not here.
   web_file library{};                     ///< For pages.
   web_file sealed_library{};              ///< Its module for sealed conversations.
+  web_file schema{};                      ///< client.capnp
   std::string sign_in_url{};              ///< Where the chat sends people for a JSON Web Token.
   bool compresses = true;                 ///< Lists and pages, for clients that ask for it.
 

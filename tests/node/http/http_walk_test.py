@@ -46,7 +46,7 @@ class Walk(unittest.TestCase):
         for path in ("/", "/parley-1.js", "/parley-sealed.js", "/v1/limits", "/v1/route",
                      "/parley-worker.js", "/parley.webmanifest", "/parley-icon.png",
                      "/healthz", "/readyz",
-                     "/docs/api"):
+                     "/docs/api", "/client.capnp"):
             self.go("", f"GET {path}")
 
     def log_in(self) -> Any:

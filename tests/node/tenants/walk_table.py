@@ -233,7 +233,8 @@ NAMING_REQUESTS: list[Sample] = [
 NAMELESS_ROUTES: list[Sample] = [
     *bare(*(f"GET {x}" for x in (
         "/", "/parley-worker.js", "/parley.webmanifest", "/parley-icon.png", "/parley-1.js",
-        "/parley-sealed.js", "/healthz", "/readyz", "/docs/api", "limits", "openapi.json", "me",
+        "/parley-sealed.js", "/client.capnp", "/healthz", "/readyz", "/docs/api", "limits",
+        "openapi.json", "me",
         "devices", "me/online-times", "me/push", "me/privacy", "invitations", "me/reports",
         "contacts", "conversations?with=people", "conversations/$own/messages?with=people,data",
         "users", "rooms", "chats", "notices", "tenants", "rights", "words/refuse", "threads",

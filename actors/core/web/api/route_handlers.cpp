@@ -158,6 +158,10 @@ void show_sealed_library(http_call& x) {
   x.reply(x.rules().sealed_library.answer(x.asked()));
 }
 
+void show_schema(http_call& x) {
+  x.reply(x.rules().schema.answer(x.asked()));
+}
+
 void show_limits(http_call& x) {
   x.ask("hello", json::object(), [&x](const wire::server_body& said) {
     auto all = wire::to_json(said).value;

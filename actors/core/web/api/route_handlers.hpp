@@ -22,6 +22,7 @@ void show_limits(http_call& x);
 void show_chat(http_call& x);
 void show_library(http_call& x);
 void show_sealed_library(http_call& x);
+void show_schema(http_call& x);
 void show_way(http_call& x);
 
 } // namespace parley::core
