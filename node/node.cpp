@@ -17,6 +17,7 @@
 #include "actors/webhooks/screener.hpp"
 #include "node/backup/cluster_backups.hpp"
 #include "node/dev/captures.hpp"
+#include "node/dev/dev_hosts.hpp"
 #include "node/fence_watch.hpp"
 #include "node/first_start.hpp"
 #include "node/log/audit_log.hpp"
@@ -337,7 +338,7 @@ status node::renew_certificates() {
 
 void node::spawn_all(const node_options& options) {
   if (options.dev.is_on)
-    captures_ = std::make_shared<captures>();
+    captures_ = std::make_shared<captures>(options.dev);
   if (options.link_previews)
     start_previews(*dir_, options);
   spawn_engine(options);
@@ -381,8 +382,10 @@ void node::spawn_engine(const node_options& options) {
 void node::spawn_webhooks(const node_options& options) {
   http_client::options how{.authorities = options.webhook_authorities.string()};
   how.rules = rules_allowing(options.webhook_networks);
-  if (captures_)
+  if (captures_) {
     how.intercept = [to = captures_](auto& x, auto& send) { return to->take(x, send); };
+    route_to_dev_hosts(options.dev, how);
+  }
   dir_->http = std::make_shared<http_client>(std::move(how));
   dir_->screener = engine_->system().spawn(screener, dir_);
   dir_->dispatcher = engine_->system().spawn<caf::detached>(dispatcher, dir_);

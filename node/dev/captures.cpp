@@ -1,7 +1,8 @@
 #include "node/dev/captures.hpp"
 
 #include "actors/core/push/payload.hpp"
-#include "actors/webhooks/http_client_transfer.hpp"
+#include "actors/log.hpp"
+#include "node/dev/dev_hosts.hpp"
 #include "schema/limits/development.hpp"
 #include "schema/text/utc.hpp"
 
@@ -37,10 +38,7 @@ void capture_log::close() {
 
 http_result captures::take(const http_post& x, const std::function<http_result()>& send) {
   auto seconds = real_clock() / 1'000'000;
-  auto at = http_transfer::parse(x.url);
-  auto result = at && core::is_loopback_host(at->host)
-                  ? send()
-                  : http_result{.number = x.number, .status = 200, .body = R"({"allow": true})"};
+  auto result = is_dev_url(options_, x.url) ? send() : answer_instead(x);
   webhooks.add({{"webhook", x.webhook.value},
                 {"url", x.url},
                 {"headers",
@@ -50,6 +48,14 @@ http_result captures::take(const http_post& x, const std::function<http_result()
                 {"body", x.body},
                 {"status", result.status}});
   return result;
+}
+
+http_result captures::answer_instead(const http_post& x) {
+  auto body = nlohmann::json::parse(x.body, nullptr, false);
+  if (body.contains("type") && body["type"] == "before.send" && !has_warned_.exchange(true))
+    log::warn("event=hook-not-called url={} text={}", x.url,
+              "the before-send hook allows everything until --dev-host names its host");
+  return {.number = x.number, .status = 200, .body = R"({"allow": true})"};
 }
 
 void captures::take(const push_job& x) {

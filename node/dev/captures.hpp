@@ -2,7 +2,9 @@
 
 #include "actors/core/mail/push_mail.hpp"
 #include "actors/core/webhooks/post.hpp"
+#include "node/options/options.hpp"
 
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <functional>
@@ -34,13 +36,23 @@ private:
 
 /// The webhooks and pushes of a node for development.
 struct captures {
-  /// Sends the request if its receiver is on loopback, and otherwise answers in its place.
+  explicit captures(dev_options options) : options_(std::move(options)) {
+    // nop
+  }
+
+  /// Sends the request if the node may call its host, and otherwise answers in its place.
   http_result take(const http_post& x, const std::function<http_result()>& send);
 
   void take(const push_job& x);
 
   capture_log webhooks;
   capture_log pushes;
+
+private:
+  http_result answer_instead(const http_post& x);
+
+  dev_options options_;
+  std::atomic<bool> has_warned_ = false;
 };
 
 } // namespace parley

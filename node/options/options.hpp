@@ -50,7 +50,9 @@ struct client_tls {
 struct dev_options {
   bool is_on = false;
   bool is_fixture = false;
-  std::filesystem::path setup; ///< A setup file, if any.
+  std::filesystem::path setup;    ///< A setup file, if any.
+  std::vector<std::string> hosts; ///< Webhooks are sent there, as they are to loopback.
+  bool is_in_container = false;
 };
 
 /// What an operator chooses. Every option is a flag, a line of the configuration file and a

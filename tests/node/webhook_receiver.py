@@ -41,14 +41,14 @@ def self_signed(place: str) -> ssl.SSLContext:
 class Receiver:
     """One that is there while it is used. It fails at its end if a request broke the document."""
 
-    def __init__(self, tls: ssl.SSLContext | None = None) -> None:
+    def __init__(self, tls: ssl.SSLContext | None = None, address: str = "127.0.0.1") -> None:
         self.secret = ""
         self.answer: Callable[[Any], Reply] = lambda _: 204
         self.bodies: list[Any] = []
         self.events: list[Any] = []  # Of the requests that it has taken.
         self.signatures: list[list[bool]] = []  # For each request: which ones verify.
         self.mistakes: list[Exception] = []
-        self.server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), self.handler())
+        self.server = http.server.ThreadingHTTPServer((address, 0), self.handler())
         if tls:
             self.server.socket = tls.wrap_socket(self.server.socket, server_side=True)
         self.url = f"http{'s' if tls else ''}://localhost:{self.server.server_port}/parley"

@@ -43,6 +43,8 @@ bool is_public(std::string_view address) {
 } // namespace
 
 std::string_view address_rules::why_not(std::string_view address, bool by_key, bool https) const {
+  if (is_in(exempt, address))
+    return {};
   auto inner = network::ipv4_in(address).value_or(std::string{address});
   if (!network::parse(address) || is_never_allowed(address) || is_never_allowed(inner))
     return "no webhook may go to a link-local, metadata or multicast address";

@@ -13,6 +13,7 @@ namespace parley::core {
 struct address_rules {
   std::vector<network> allowed{}; ///< For API keys too.
   bool public_links = true;       ///< Otherwise link previews come only from `allowed`.
+  std::vector<network> exempt{};  ///< From all rules. Only a development node has any.
 
   /// Why a request may not go to this IP address; empty if it may.
   std::string_view why_not(std::string_view address, bool by_key, bool https) const;
