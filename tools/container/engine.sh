@@ -21,10 +21,28 @@ fi
 user=$(id -u):$(id -g)
 if echo "$about" | grep -Eq '^ *rootless(: true)?$'; then user=0:0; fi
 
-build_image() { # STAGE
-  "$engine" build --target "$1" --tag "parley-$1" \
-    ${PARLEY_BASE_IMAGE:+--build-arg "BASE=$PARLEY_BASE_IMAGE"} "$root" >&2
+# An engine that was given 4 GiB reports a little less.
+warn_of_little_memory() {
+  echo "$about" | awk -v engine="$engine" '
+    /^ *memTotal: / { gib = $2 / 2^30 }
+    /^ *Total Memory: / { gib = $3 ~ /GiB/ ? $3 + 0 : $3 ~ /MiB/ ? $3 / 1024 : 0 }
+    END {
+      if (gib > 0 && gib < 3.5)
+        printf "Warning: %s has %.1f GiB of memory, and the compiler may be killed. Give it 4 GiB, " \
+          "as with `colima start --memory 4` or `podman machine set --memory 4096`.\n", engine, gib
+    }'
 }
+
+build_image() { # STAGE
+  warn_of_little_memory
+  "$engine" build --target "$1" --tag "parley-$1" \
+    ${PARLEY_BASE_IMAGE:+--build-arg "BASE=$PARLEY_BASE_IMAGE"} "$root" && return
+  # Only now, because Docker's client needs no buildx with Podman's engine.
+  if [ "$engine" = docker ] && ! docker buildx version >/dev/null 2>&1; then
+    echo "The build needs Docker's buildx plugin. Install docker-buildx, and run this again."
+  fi
+  exit 1
+} >&2
 
 is_inside() { case $1/ in "$2"/*) ;; *) false ;; esac; } # PATH FOLDER
 
