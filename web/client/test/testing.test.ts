@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { it } from "node:test";
 
 import { bundle } from "../../test/site.js";
@@ -105,7 +105,26 @@ suite("the fixture", () => Promise.all([parley.close(), other.close(), rm(folder
     symlinkSync("/bin/false", join(PATH, "docker"));
     const [version] = /[\d.]+/.exec(String(execFileSync("parleyd", ["--version"])))!;
     await assert.rejects(startNode({ env: { PATH, HOOK: "x" } }),
-      new RegExp(`docker run .*--pull never .*-e HOOK parley:${version} `));
+      new RegExp(`docker run .*--pull never .*-e HOOK parley:${version} .*--dev-container`));
+  });
+
+  it("runs the build of the clone that it was installed from, also of its container", async () => {
+    const clone = join(folder, "clone"), app = join(folder, "app"), before = process.cwd();
+    const add = (path: string, text = "#!/bin/sh\nexit 1\n") => {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, text, { mode: 0o755 });
+    };
+    add(join(app, "package.json"), JSON.stringify({ devDependencies: { "parley-chat": "file:../clone" } }));
+    add(join(app, "test/package.json"), "{}");
+    add(join(clone, "tools/container/run.sh"));
+    process.chdir(join(app, "test"));
+    defer(() => process.chdir(before));
+    const start = () => startNode({ env: { PATH: folder } });
+    await assert.rejects(start(), /ENOENT.*a clone that .\/run has built/);
+    add(join(clone, "build-container/bin/parleyd"));
+    await assert.rejects(start(), /clone\/tools\/container\/run.sh --listen 127.0.0.1:\d+ .*--fixture/);
+    add(join(clone, "build/bin/parleyd"));
+    await assert.rejects(start(), /clone\/build\/bin\/parleyd --dev --fixture/);
   });
 
   it("names the cause of a failed start", async () => {

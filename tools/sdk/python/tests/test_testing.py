@@ -116,6 +116,22 @@ def test_a_failed_start_names_its_cause(tmp_path: Path) -> None:
         start_node(users="ada")
 
 
+def test_it_runs_the_build_of_the_clone_that_it_was_installed_from(
+        tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def add(name: str, text: str = "") -> None:
+        (tmp_path / name).parent.mkdir(parents=True)
+        (tmp_path / name).write_text(text)
+
+    source = (tmp_path / "my clone/tools/sdk/python").as_uri()
+    add("parley_chat-1.dist-info/direct_url.json", f'{{"url": "{source}", "dir_info": {{}}}}')
+    monkeypatch.syspath_prepend(tmp_path)
+    for program, command in [("build-container/bin/parleyd", "tools/container/run.sh --listen"),
+                             ("build/bin/parleyd", "build/bin/parleyd --dev --fixture")]:
+        add(f"my clone/{program}")
+        with pytest.raises(RuntimeError, match=f"my clone/{command}"):
+            start_node(env={"PATH": str(tmp_path)})
+
+
 def test_sigkill_leaves_no_process_and_no_data() -> None:
     source = ("from parley_chat.testing import start_node; node = start_node();"
               "print(node._server._process.pid, node.data_dir, flush=True); input()")

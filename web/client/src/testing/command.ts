@@ -38,20 +38,49 @@ function installedPackage(): { program: string; runsHere: boolean } | undefined 
   return undefined;
 }
 
+/** Returns the folder from which the nearest package.json that names this library has installed it. */
+function sourceOfLibrary(folder = process.cwd()): string | undefined {
+  try {
+    const { dependencies, devDependencies } =
+      JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Record<string, Record<string, string>>;
+    const source = { ...dependencies, ...devDependencies }["parley-chat"];
+    if (source)
+      return source.startsWith("file:") ? resolve(folder, source.slice("file:".length)) : undefined;
+  } catch {
+    // This folder has no package.json.
+  }
+  return folder === dirname(folder) ? undefined : sourceOfLibrary(dirname(folder));
+}
+
+/** Returns the command for what ./run has built in the clone that this library was installed from. */
+function serverOfClone(): string[] | undefined {
+  const source = sourceOfLibrary();
+  const clone = source && [source, join(source, "../..")].find(x => existsSync(join(x, "tools/container/run.sh")));
+  if (clone && existsSync(join(clone, "build/bin/parleyd")))
+    return [join(clone, "build/bin/parleyd")];
+  if (clone && existsSync(join(clone, "build-container/bin/parleyd")))
+    return [join(clone, "tools/container/run.sh"), "--listen", "127.0.0.1:{port}",
+      "--http-listen", "127.0.0.1:{operator_port}", "--admin-listen", "127.0.0.1:0"];
+  return undefined;
+}
+
 function installedServer(env: Record<string, string>): string[] {
   const folders = (env.PATH ?? process.env.PATH ?? "").split(delimiter);
   const isOnPath = (name: string) => folders.some(x => existsSync(join(x, name)) || existsSync(join(x, `${name}.exe`)));
   const installed = installedPackage();
   const program = installed?.program ?? "parleyd";
   const engine = ["docker", "podman"].find(isOnPath);
-  if (!engine || (installed?.runsHere ?? isOnPath("parleyd")))
+  if (installed?.runsHere ?? isOnPath("parleyd"))
     return [program];
+  const built = serverOfClone();
+  if (built || !engine)
+    return built ?? [program];
   // Only root can read the caller's folder under every engine.
   return [engine, "run", "--rm", "-i", "--pull", "never", "--user", "0", "--security-opt", "label=disable",
     "-p", "127.0.0.1:{port}:7710", "-p", "127.0.0.1:{operator_port}:7712",
     "-v", "{setup_dir}:/setup:ro", "-w", "/setup",
     ...Object.keys(env).filter(name => name !== "PATH").flatMap(name => ["-e", name]),
-    image, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712"];
+    image, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712", "--dev-container"];
 }
 
 const wordsOf = (line = "") =>

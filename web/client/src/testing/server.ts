@@ -39,7 +39,8 @@ export class Server {
     this.#ended = new Promise(resolve => this.#process
       .on("close", (status, signal) => resolve(`it ended with ${signal ?? `status ${status}`}`))
       .on("error", ({ message }) => resolve(
-        `${message}. Install the package parley-server, put parleyd on the PATH, or set PARLEYD_COMMAND`)));
+        `${message}. Install the package parley-server, put parleyd on the PATH, set PARLEYD_COMMAND, `
+        + "or install this library from a clone that ./run has built")));
   }
 
   static async start(options: ServerOptions): Promise<Server> {

@@ -2,6 +2,8 @@
 
 import contextlib
 import importlib
+import importlib.metadata
+import json
 import os
 import re
 import shutil
@@ -9,6 +11,7 @@ import socket
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
+from urllib.parse import unquote
 
 _IMAGE = "parley:0.6.0"
 
@@ -19,20 +22,45 @@ class Command(NamedTuple):
     """The addresses of the ports that it publishes. They replace those that the node prints."""
 
 
+def _source_of_library() -> Path | None:
+    """Returns the folder that this library was installed from, which pip records (PEP 610)."""
+    try:
+        record = importlib.metadata.distribution("parley-chat").read_text("direct_url.json")
+    except importlib.metadata.PackageNotFoundError:
+        return None
+    origin = json.loads(record or "{}")
+    return Path(unquote(origin["url"].removeprefix("file://"))) if "dir_info" in origin else None
+
+
+def _server_of_clone() -> list[str]:
+    """Returns the command for what ./run has built in the clone that this library came from."""
+    if not (source := _source_of_library()):
+        return []
+    clone = source.parent.parent.parent
+    if (clone / "build/bin/parleyd").exists():
+        return [str(clone / "build/bin/parleyd")]
+    if (clone / "build-container/bin/parleyd").exists():
+        return [str(clone / "tools/container/run.sh"), "--listen", "127.0.0.1:{port}",
+                "--http-listen", "127.0.0.1:{operator_port}", "--admin-listen", "127.0.0.1:0"]
+    return []
+
+
 def _installed_server(env: Mapping[str, str]) -> list[str]:
     with contextlib.suppress(ModuleNotFoundError):
         return [str(importlib.import_module("parley_server").program("parleyd"))]
     found = next((x for x in ("parleyd", "docker", "podman")
-                  if shutil.which(x, path=env.get("PATH"))), "parleyd")
-    if found == "parleyd":
-        return [found]
+                  if shutil.which(x, path=env.get("PATH"))), None)
+    if found != "parleyd" and (built := _server_of_clone()):
+        return built
+    if found is None or found == "parleyd":
+        return ["parleyd"]
     # Only root can read the caller's folder under every engine.
     return [found, "run", "--rm", "-i", "--pull", "never", "--user", "0",
             "--security-opt", "label=disable",
             "-p", "127.0.0.1:{port}:7710", "-p", "127.0.0.1:{operator_port}:7712",
             "-v", "{setup_dir}:/setup:ro", "-w", "/setup",
             *(word for name in env if name != "PATH" for word in ("-e", name)),
-            _IMAGE, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712"]
+            _IMAGE, "--listen", "0.0.0.0:7710", "--http-listen", "0.0.0.0:7712", "--dev-container"]
 
 
 def _words_of(line: str) -> list[str]:

@@ -56,7 +56,8 @@ class Server:
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         except OSError as error:
             raise RuntimeError(f"{self._failed}: {error}. Install the package parley-server, "
-                               "put parleyd on the PATH, or set PARLEYD_COMMAND") from None
+                               "put parleyd on the PATH, set PARLEYD_COMMAND, or install this "
+                               "library from a clone that ./run has built") from None
         self._ready_line = queue.SimpleQueue[str]()
         self._reader = threading.Thread(target=self._read, daemon=True)
         self._reader.start()

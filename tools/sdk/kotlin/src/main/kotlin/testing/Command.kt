@@ -36,7 +36,7 @@ private fun installedServer(env: Map<String, String>): List<String> {
     return wordsOf("$found run --rm -i --pull never --user 0 --security-opt label=disable") +
         wordsOf("-p 127.0.0.1:{port}:7710 -p 127.0.0.1:{operator_port}:7712 -v {setup_dir}:/setup:ro -w /setup") +
         (env.keys - "PATH").flatMap { listOf("-e", it) } +
-        wordsOf("$IMAGE --listen 0.0.0.0:7710 --http-listen 0.0.0.0:7712")
+        wordsOf("$IMAGE --listen 0.0.0.0:7710 --http-listen 0.0.0.0:7712 --dev-container")
 }
 
 internal fun wordsOf(line: String) = Regex("(?:\"[^\"]*\"|'[^']*'|\\S)+").findAll(line)
