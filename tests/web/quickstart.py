@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""Follows the quickstart as it is printed, with the files of a release.
+"""Follows the quickstart with the files of a release in the place of the clone.
 
     tests/web/quickstart.py docs/build/quickstart.md build-release node
 
 It saves the page's files in a temporary folder and runs its commands. Like a reader, it copies the
-key that the node prints, and names its own folder of the release. It needs no checkout.
-With --engine it follows the page as on a system that the server's packages do not fit.
+key that the node prints. It needs no checkout. With --engine the node is the release's image.
+quickstart_test uses follow() on the page as it is printed.
 """
 import argparse
 import contextlib
@@ -20,7 +20,7 @@ import sys
 import tempfile
 import time
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 SECTIONS = {"node": "With npm", "python": "With pip"}
@@ -89,22 +89,36 @@ def visit(site: str) -> None:
                                 Authorization=f"Bearer {login['name']}~{login['token']}"))
 
 
-def with_image(text: str, engine: str) -> str:
-    command = find(r"(?s)```sh\ndocker (run .*?)\n```", text).replace("\\\n", "")
-    text = re.sub(r" ~/parley/parley[-_]server\S+", "", text)
-    return re.sub(r"(?m)^    \$ \S+/parleyd --dev.*", f"    $ {engine} {command}", text)
+def with_release(text: str, release: Path, way: str, engine: str | None) -> str:
+    """Replaces the clone by the packages of a release, and with `engine` by its image."""
+    source, library, server, node = {
+        "node": ("..", "parley-chat-*.tgz", "parley-server-*.tgz", "node_modules/.bin/parleyd"),
+        "python": ("../tools/sdk/python", "parley_chat-*.whl", "parley_server-*.whl",
+                   ".venv/bin/parleyd")}[way]
+    files = [f"{shlex.quote(str(release))}/{x}" for x in (library, server)]
+    if engine:
+        files.pop()
+        node = (f'{engine} run --rm -p 127.0.0.1:7710:7710 --user 0 -v "$PWD:/setup:ro" -w /setup'
+                " parley:0.6.0 --listen 0.0.0.0:7710")
+    return text.replace(f"install {source}", f"install {' '.join(files)}").replace("../run", node)
 
 
-def follow(text: str, release: Path, terminals: contextlib.ExitStack) -> None:
+def steps_of(page: Path, way: str) -> str:
+    others = tuple(title for name, title in SECTIONS.items() if name != way)
+    return "\n".join(x for x in page.read_text().split("\n## ") if not x.startswith(others))
+
+
+def follow(text: str, terminals: contextlib.ExitStack,
+           free_the_ports: Callable[[], None] = await_free_ports) -> None:
     key = site = output = ""
     for name, content, printed in STEP.findall(text):
         if name:
             Path(name).write_text(content)
             continue
         print(f"$ {printed}", flush=True)
-        command = re.sub(KEY, key, printed).replace("~/parley", shlex.quote(str(release)))
+        command = re.sub(KEY, key, printed)
         if " --dev " in command:
-            await_free_ports()
+            free_the_ports()
             key = terminals.enter_context(terminal(command, KEY))
         elif re.search(KEY, command):
             site = terminals.enter_context(terminal(command, r"Open (\S+)"))
@@ -122,17 +136,14 @@ def main() -> None:
     parser.add_argument("way", choices=SECTIONS)
     parser.add_argument("--engine", choices=("docker", "podman"))
     given = parser.parse_args()
-    others = tuple(title for way, title in SECTIONS.items() if way != given.way)
-    text = "\n".join(x for x in given.page.read_text().split("\n## ") if not x.startswith(others))
-    if given.engine:
-        text = with_image(text, given.engine)
-    release = given.release.resolve()
+    text = with_release(steps_of(given.page, given.way), given.release.resolve(), given.way,
+                        given.engine)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("quickstart: terminated"))
     signal.signal(signal.SIGALRM, lambda *_: sys.exit("quickstart: the last command hangs"))
     signal.alarm(TOTAL_SECONDS)
     with (tempfile.TemporaryDirectory(prefix="quickstart-") as folder, contextlib.chdir(folder),
           contextlib.ExitStack() as terminals):
-        follow(text, release, terminals)
+        follow(text, terminals)
     print(f"quickstart: the page has its chat and the test passes, in {given.way}")
 
 

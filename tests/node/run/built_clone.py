@@ -9,7 +9,7 @@ BIN = Path(os.environ["PARLEY_BIN"]).resolve()
 # The build in the background of ./run yields nothing, as if it had only begun.
 BUILD = f"""[ "$2" != parley ] || exit 0
 shift
-for name; do ln -sf '{BIN}'/"$name" build/bin; done"""
+for name; do [ -e "build/bin/$name" ] || ln -s '{BIN}'/"$name" build/bin; done"""
 
 
 def write_script(path: Path, text: str) -> None:
@@ -28,4 +28,4 @@ def make_clone(place: Path, *built: str) -> None:
     write_script(place / "tools/install-packages", "")
     write_script(place / "tools/build", BUILD)
     for name in built:
-        (place / "build/bin" / name).symlink_to(BIN / name)
+        shutil.copy(BIN / name, place / "build/bin")  # A link would find the parleyctl of BIN.

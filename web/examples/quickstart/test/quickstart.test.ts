@@ -1,5 +1,5 @@
-// The quickstart's files in Chromium, with the checkout's libraries and on free ports. tests/web/quickstart.py runs the
-// page's commands with the packages of a release. With SCREENSHOTS=FOLDER this test leaves pictures there.
+// The quickstart's files in Chromium, with the checkout's libraries and on free ports. quickstart_test runs the page's
+// commands. With SCREENSHOTS=FOLDER this test leaves pictures there.
 
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
