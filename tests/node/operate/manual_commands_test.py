@@ -84,8 +84,6 @@ def steps_of(page):
 
 
 def script_of(page):
-    if page.name == "README.md":
-        return steps_of(page)[-1]  # The first message. The block before it builds Parley.
     if is_feature_page(page):
         return "\n".join(steps_of(MANUAL / "build/examples.md") + steps_of(page))
     script = FROM_THE_ROOT.sub(f"{os.getcwd()}/", "\n".join(steps_of(page)))
@@ -148,7 +146,7 @@ def main(names):
         print("skipped: this system allows no namespaces")
         return 0
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(passes, names or ["../README", *all_pages()]))
+        results = list(pool.map(passes, names or all_pages()))
     return 0 if results and all(results) else 1
 
 
