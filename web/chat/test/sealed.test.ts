@@ -76,6 +76,7 @@ suite("sealed conversations", fixture.stop, () => {
       assert.equal(await textOf(one, ".reader .fingerprint"), await textOf(other, ".own-fingerprint .fingerprint"));
     assert.match(await textOf(bob, ".reader .fingerprint"), /^\d{5}( \d{5}){7}$/);
     await bob.click("verify");
+    await bob.sees(".reader .verified");
     await bob.page.reload();
     await bob.click("encrypted");
     await bob.sees(".reader .verified");

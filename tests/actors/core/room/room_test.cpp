@@ -150,8 +150,7 @@ struct held_back : testing::room_on_disk {
   }
 
   void commit_together() {
-    step(committed{held.back(), ec::none});
-    held.clear();
+    step(committed{std::exchange(held, {}).back(), ec::none});
   }
 
   /// What somebody is told, in order; "|" between messages that are told apart.
