@@ -171,8 +171,11 @@ struct room_state {
     return settings ? find_named(settings->rights.room_types, name) : nullptr;
   }
 
+  /// A type that was deleted may have hidden them.
   bool hides_member_events() const noexcept {
-    return type() != nullptr && type()->hide_member_events;
+    if (type() != nullptr)
+      return type()->hide_member_events;
+    return settings && conversation && !conversation->type.empty();
   }
 
   /// Returns true if the room's type lists a role without `see_members`.
