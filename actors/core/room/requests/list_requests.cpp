@@ -44,28 +44,9 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
     return list_outsiders(x, body);
   if (auto wrong = room_.allows(*x.from, permission::see_members); wrong != ec::none)
     return log_.refuse(x, wrong);
-  auto& now = *room_.conversation;
-  auto total = room_.is_direct() ? room_.members.members().size() : room_.members.size();
-  wire::members_page page{{},
-                          static_cast<uint32_t>(total),
-                          false,
-                          now.access,
-                          now.quiet,
-                          now.announcement,
-                          now.keep,
-                          now.creator,
-                          offered_to(now, room_.now.trusted()),
-                          now.inviters,
-                          now.slow,
-                          now.newcomers,
-                          now.history(),
-                          now.managed};
-  page.sealed = now.is_sealed();
-  page.sealable = now.sealable;
-  page.members_mention_all = now.members_mention_all;
-  page.disappearing = now.disappearing_for(asker);
-  page.type = now.type;
-  page.can = names_in(permissions, room_.can(*x.from));
+  auto page = page_with_settings(*x.from);
+  page.total = static_cast<uint32_t>(room_.is_direct() ? room_.members.members().size()
+                                                       : room_.members.size());
   auto with_data = wire::has_extra(body.with, wire::with_data);
   auto limit = std::min(rows_of_page(body.limit), with_data ? limits::members_with_data : SIZE_MAX);
   auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);
@@ -84,6 +65,31 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
       page.members.back().data = member.data;
   }
   log_.answer(x, std::move(page));
+}
+
+wire::members_page list_requests::page_with_settings(const origin& from) const {
+  auto& now = *room_.conversation;
+  wire::members_page page{{},
+                          0,
+                          false,
+                          now.access,
+                          now.quiet,
+                          now.announcement,
+                          now.keep,
+                          now.creator,
+                          offered_to(now, room_.now.trusted()),
+                          now.inviters,
+                          now.slow,
+                          now.newcomers,
+                          now.history(),
+                          now.managed};
+  page.sealed = now.is_sealed();
+  page.sealable = now.sealable;
+  page.members_mention_all = now.members_mention_all;
+  page.disappearing = now.disappearing_for(from.user);
+  page.type = now.type;
+  page.can = names_in(permissions, room_.can(from));
+  return page;
 }
 
 std::vector<user_id> list_requests::by_id_after(user_id after, size_t most) const {
@@ -118,7 +124,7 @@ void list_requests::list_outsiders(const waiting_request& x, const wire::list_me
   if (code != ec::none && !only_own)
     return log_.refuse(x, code);
   auto limit = rows_of_page(body.limit);
-  wire::members_page page;
+  auto page = page_with_settings(*x.from);
   size_t bytes = 0;
   for (auto& [user, outsider] : room_.members.outsiders()) {
     if (outsider.list(room_.now.trusted()) != body.which

@@ -19,6 +19,7 @@ public:
 private:
   std::vector<user_id> by_id_after(user_id after, size_t most) const;
   std::vector<user_id> newest_after(user_id after, size_t most) const;
+  wire::members_page page_with_settings(const origin& from) const;
   void list_outsiders(const waiting_request& x, const wire::list_members& body);
   void show_readers(const waiting_request& x, const wire::list_readers& body, const rows& found);
 
