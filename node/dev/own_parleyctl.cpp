@@ -36,7 +36,8 @@ std::string run_own_parleyctl(std::vector<std::string> arguments) {
     output.append(piece.data(), static_cast<size_t>(got));
   ::close(ends[0]);
   if (code != 0)
-    throw std::runtime_error{"cannot run " + program + ": " + std::strerror(code)};
+    throw std::runtime_error{"cannot run " + program + ": " + std::strerror(code)
+                             + (code == ENOENT ? "; ./run builds it after the node" : "")};
   if (int ended = 0; ::waitpid(child, &ended, 0) != child || ended != 0)
     throw std::runtime_error{"parleyctl has failed, so the node does not start"};
   return output;

@@ -80,11 +80,13 @@ await_listening() { # NODE
   done
 }
 
+is_ready() { "$root/build/bin/parleyctl" health --all --http "127.0.0.1:77${1}2" >/dev/null 2>&1; } # NODE
+
 await_leaders() {
   local node other
   for node in "${!pids[@]}"; do await_listening "$node" || exit 1; done
   for node in "${!pids[@]}"; do
-    until "$root/build/bin/parleyctl" health --all --http "127.0.0.1:77${node}2" >/dev/null 2>&1; do
+    until is_ready "$node"; do
       for other in "${!pids[@]}"; do is_running "$other" || exit 1; done
       sleep 0.1
     done
@@ -99,7 +101,10 @@ kill_node() { # NODE
 restart_node() { # NODE
   kill_node "$1"
   start "$1"
-  if await_listening "$1"; then echo "run: node $1 is up"; fi
+  await_listening "$1" || return 0
+  local until=$((SECONDS + 10)) # Without a majority it will not get ready.
+  until is_ready "$1" || ((SECONDS >= until)); do sleep 0.1; done
+  echo "run: node $1 is up"
 }
 
 # SIGTERM would make each node wait for another to take its shards. What was acknowledged is on disk.
