@@ -139,6 +139,28 @@ class Effects(OneNode):
             self.lacks("invite", user.token, f"POST rooms/{room}/members",
                        {"members": [self.owner.name]})
 
+    def test_a_removal_and_a_roster_withdraw_an_invitation(self) -> None:
+        key = f"rooms/key:{unique('class')}"
+        roster = f"PUT {key}/roster", {"title": "class", "members": [{"user": self.ada.id}]}
+        at = "rooms/" + self.does(self.north, *roster)["room"]
+        self.does(self.north, f"PATCH {at}", {"inviters": "member", "slow": 7})
+        self.does(self.bob.token, "PATCH me/privacy", {"add": "contacts"})
+        for withdrawal in (f"DELETE {at}/members/{self.bob.id}", None), roster:
+            self.does(self.ada.token, f"POST {at}/members", {"members": [self.bob.name]})
+            invited = self.does(self.north, f"GET {at}/members?which=invited")
+            self.assertEqual((invited["total"], invited["slow"]), (1, 7))
+            self.does(self.north, *withdrawal)
+            self.refused("unknown_conversation", self.bob.token, f"PUT {at}/members/me")
+            wait_for(lambda: not self.does(self.bob.token, "GET invitations")["invitations"])
+
+    def test_a_deleted_type_reveals_no_member(self) -> None:
+        room = self.typed_room({"name": "member", "can": ["write"]}, hide_member_events=True)
+        self.does(self.key, f"DELETE room-types/{self.kind}")
+        wait_for(lambda: "can" not in self.does(self.ada.token, f"GET rooms/{room}"))
+        late = self.user_in(self.north)
+        self.does(self.north, f"POST rooms/{room}/members", {"members": [late.id]})
+        self.assertNotIn(late.name, repr(self.history(self.ada.token, room)))
+
     def test_the_highest_rank_inherits_a_room(self) -> None:
         for lower, higher in (("", "teacher"), ("admin", "teacher"), ("guest", "")):
             room = self.typed_room({"name": "teacher", "can": [], "rank": 60},

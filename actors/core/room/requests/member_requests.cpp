@@ -301,12 +301,17 @@ void member_requests::decide(const waiting_request& x, const wire::kick& body) {
   std::string_view culprit;
   if (auto code = read_names(body.members, who, culprit); code != ec::none)
     return log_.refuse(x, code, culprit);
+  std::vector<user_id> invited;
+  for (auto& [user, name] : who)
+    if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
+      invited.push_back(user);
   std::erase_if(who, [this](const person& y) { return !room_.members.current(y.first); });
   for (auto& [user, name] : who)
     if (user == x.from->user)
       return log_.refuse(x, forbidden("you cannot remove yourself", "leave the room instead"));
     else if (!room_.outranks(*x.from, user))
       return log_.refuse(x, refusals::not_outranked(name));
+  drop_outsiders(room_, log_, invited);
   if (!who.empty())
     trail_.add(*x.from, {wire::event_kind::removed, names_of(who)});
   change_members(room_, log_, x, wire::event_kind::removed, who);

@@ -44,6 +44,7 @@ void roster_requests::decide(const waiting_request& x, const wire::set_roster& b
   move(from, wire::event_kind::removed, removed);
   move(from, wire::event_kind::added, added);
   give_roles(from, body);
+  withdraw_invitations();
   if (!last_news_)
     return log_.answer(x, wire::change{room_.id, room_.head, false});
   // The relay knows this row, and answers once the lists have it. If they have it already, it
@@ -88,6 +89,18 @@ people roster_requests::members_missing_in(const wire::set_roster& body) const {
     if (member.left == 0 && !member.outsider && !listed.contains(user))
       result.emplace_back(user, member.name);
   return result;
+}
+
+/// The listed users are members by now, so each invitation would let in an unlisted one.
+void roster_requests::withdraw_invitations() {
+  std::vector<user_id> invited;
+  for (auto& [user, outsider] : room_.members.outsiders())
+    if (outsider.list(room_.now.trusted()) == wire::member_list::invited)
+      invited.push_back(user);
+  for (auto some : parts_of(invited, limits::page_rows)) {
+    drop_outsiders(room_, log_, some);
+    log_.flush_if_complete();
+  }
 }
 
 void roster_requests::change_settings(const origin& from, const wire::set_roster& body) {

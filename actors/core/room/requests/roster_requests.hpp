@@ -27,6 +27,7 @@ private:
   std::vector<std::string_view> newcomers_in(const wire::set_roster& body) const;
   people members_missing_in(const wire::set_roster& body) const;
   void change_settings(const origin& from, const wire::set_roster& body);
+  void withdraw_invitations();
   void move(const origin& from, wire::event_kind kind, const people& who);
   void give_roles(const origin& from, const wire::set_roster& body);
 
