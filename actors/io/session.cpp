@@ -280,13 +280,13 @@ void session_state::carry(actions&& what) {
   parley::carry(self, *dir_, {id_.value}, std::move(what));
 }
 
-bool session_state::enter_logins() {
-  return thread().logins.enter(id_);
+bool session_state::enter_logins(shard_id of) {
+  return thread().logins.enter(id_, of);
 }
 
-void session_state::leave_logins() {
+void session_state::leave_logins(shard_id of) {
   auto& here = thread();
-  while (auto next = here.logins.leave())
+  while (auto next = here.logins.leave(of))
     if (auto session = here.sessions.find(*next); session != nullptr && session->sink->log_in_now())
       return;
 }

@@ -60,8 +60,8 @@ struct session_state : parcel_sink, core::session_host {
   bool asks_who_is_silent() const override;
   bool speaks_http() const override;
   void carry(actions&& what) override;
-  bool enter_logins() override;
-  void leave_logins() override;
+  bool enter_logins(shard_id of) override;
+  void leave_logins(shard_id of) override;
   uint64_t client_addresses_changed() const override;
   std::vector<std::string> other_client_addresses(user_id user) const override;
   std::string home_of(user_id user) const override;

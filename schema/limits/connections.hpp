@@ -101,7 +101,7 @@ inline constexpr auto session_tick = 500ms;
 inline constexpr size_t session_tick_shares = 10;
 
 /// Logins by token of one I/O thread that are on their way at a time; each costs a worker
-/// some 0.1 ms, and more do not become faster.
+/// some 0.1 ms, and more do not become faster. Beyond that, each shard may have one.
 inline constexpr size_t logins_at_once = 8;
 
 /// A node that was full is offered to clients again once this percentage of its connections is

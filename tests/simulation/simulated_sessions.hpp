@@ -141,12 +141,12 @@ private:
       all.node_.carry(name_of(id), {}, std::move(what));
     }
 
-    bool enter_logins() override {
-      return all.logins_.enter(id);
+    bool enter_logins(shard_id of) override {
+      return all.logins_.enter(id, of);
     }
 
-    void leave_logins() override {
-      while (auto next = all.logins_.leave())
+    void leave_logins(shard_id of) override {
+      while (auto next = all.logins_.leave(of))
         if (auto at = all.all_.find(*next); at != all.all_.end() && at->second->core.log_in_now())
           return;
     }

@@ -317,7 +317,8 @@ void session::route(request&& x) {
   if (auto login = std::get_if<wire::login>(&x.body)) {
     user_ = std::get<user_id>(to);
     auto by_token = !login->token.empty();
-    if (by_token && !host_.enter_logins()) {
+    login_shard_ = shard;
+    if (by_token && !host_.enter_logins(shard)) {
       held_login_ = std::make_unique<inbox_mail>(inbox_mail{user_, requests{who_, {}, heard_at_}});
       std::get<requests>(held_login_->what).items.push_back(std::move(x));
       return;

@@ -164,8 +164,9 @@ private:
   std::vector<request> awaiting_;          ///< They need the id secret, and have taken credit.
   std::string trusted_as_;                 ///< If it has just logged in for requests only.
   bool among_logins_ = false;              ///< Has a place among those that are on their way.
-  size_t on_their_way_ = 0;                ///< Parcels to be delivered.
-  std::vector<wire::dropped> dropped_;     ///< Of live rooms, and not told yet.
+  shard_id login_shard_;
+  size_t on_their_way_ = 0;            ///< Parcels to be delivered.
+  std::vector<wire::dropped> dropped_; ///< Of live rooms, and not told yet.
   uint64_t addresses_told_ = 0;
   uint64_t rights_version_;    ///< Of the room types and profiles that the client is told of ...
   time rights_due_at_ = never; ///< ... then.

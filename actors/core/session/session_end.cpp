@@ -75,7 +75,7 @@ void session::step(const unsure& x) {
 void session::leave_logins() {
   held_login_.reset();
   if (std::exchange(among_logins_, false))
-    host_.leave_logins();
+    host_.leave_logins(login_shard_);
 }
 
 void session::say_goodbye(ec why, bool expected) {

@@ -40,8 +40,8 @@ public:
   }
 
   // Logins by token of this thread, a few at a time (turnstile.hpp).
-  virtual bool enter_logins() = 0;
-  virtual void leave_logins() = 0;
+  virtual bool enter_logins(shard_id of) = 0;
+  virtual void leave_logins(shard_id of) = 0;
 
   // Where clients reach other nodes.
   virtual uint64_t client_addresses_changed() const = 0;

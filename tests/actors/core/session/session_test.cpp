@@ -70,11 +70,11 @@ struct session_notes final : core::session_host {
       out.inboxes.push_back(std::move(x));
   }
 
-  bool enter_logins() override {
+  bool enter_logins(shard_id) override {
     return !logins_full;
   }
 
-  void leave_logins() override {
+  void leave_logins(shard_id) override {
     // Nobody waits.
   }
 
