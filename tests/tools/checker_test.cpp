@@ -24,6 +24,30 @@ BOOST_AUTO_TEST_CASE(an_acknowledged_message_that_was_left_out) {
   BOOST_TEST(x.faults() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(a_gap_after_a_late_rejoin_unless_the_device_wrote_there) {
+  for (auto is_own : {false, true}) {
+    parley::checker::checker uut;
+    uut.joined(ada, chat, 1);
+    uut.joined(bob, chat, 1);
+    uut.delivered(bob, chat, 1, eve, 0, body(0));
+    uut.left(bob, chat, 1);
+    uut.invoked(bob, chat, 1, body(1));
+    if (is_own)
+      uut.acknowledged(bob, chat, 1, 3);
+    constexpr seq_t head = 200; // The checker forgets what all members have passed.
+    for (seq_t seq = 1; seq <= head; ++seq)
+      if (is_own && seq == 3)
+        uut.delivered(ada, chat, seq, bob, 1, body(1));
+      else
+        uut.delivered(ada, chat, seq, eve, 0, body(0));
+    uut.joined(bob, chat, 2);
+    for (seq_t seq = 2; seq <= head; ++seq)
+      if (seq != 3)
+        uut.delivered(bob, chat, seq, eve, 0, body(0));
+    BOOST_TEST(uut.finish().faults() == (is_own ? 0u : 1u));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_forgery_only_where_the_observer_could_have_seen_a_rejoin) {
   for (seq_t observed = 1; observed <= 3; ++observed) {
     parley::checker::checker uut;

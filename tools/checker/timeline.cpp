@@ -250,7 +250,7 @@ bool timeline::is_over(device_id d, seq_t seq) const {
 }
 
 bool timeline::owes(device_id d, const member& m, seq_t seq) const {
-  if (seq < m.first || away(m, seq))
+  if (seq < m.first || away(m, seq) || std::ranges::count(m.own_pruned, seq) != 0)
     return false;
   if (seq < base_ || seq - base_ >= places_.size())
     return true;
@@ -287,6 +287,10 @@ void timeline::prune() {
   if (passed <= base_)
     return;
   auto count = std::min<size_t>(passed - base_, places_.size());
+  for (size_t i = 0; i < count; ++i)
+    if (auto m = members_.find(places_[i].sender);
+        places_[i].known && m != members_.end() && base_ + i >= m->second.next)
+      m->second.own_pruned.push_back(base_ + i);
   places_.erase(places_.begin(), places_.begin() + static_cast<ptrdiff_t>(count));
   base_ += count;
 }

@@ -81,6 +81,7 @@ private:
     std::vector<seq_t> holes;
     std::vector<seq_t> beyond;                 ///< Came after `last`; fine if it joined again.
     std::vector<std::pair<seq_t, seq_t>> away; ///< Between two stays, while `next` is before.
+    std::vector<seq_t> own_pruned;             ///< It wrote these in a stay that is not known yet.
     seq_t pinned = 0;                          ///< Keeps places from here on while `next` is 0.
 
     seq_t keeps_from() const noexcept {
