@@ -167,6 +167,8 @@ using peer_actor = caf::typed_actor<
   caf::reacts_to<node_mails>, caf::reacts_to<node_message>,
   // From it.
   caf::reacts_to<peer_frame>,
+  // Of another link, which is relayed through it or to it.
+  caf::reacts_to<relayed_frame>,
   // It was found.
   caf::reacts_to<exchange_actor>,
   // Why it does not listen: a PeerRefusal.
@@ -273,7 +275,7 @@ using outgoing_router_actor = caf::typed_actor<
   caf::reacts_to<unsure>,
   // The sender, an admin query, gets `actors_report`, or an `outcome` that says how a session is.
   caf::reacts_to<ask_actors>, caf::reacts_to<ask_session>,
-  // Drains every session.
+  // Sends every session's client to another node.
   caf::reacts_to<drain>>;
 
 /// LISTENER: one listening socket. Runs in an I/O thread, like the sessions of those

@@ -21,6 +21,7 @@
 #include "actors/core/telemetry/webhook_meters.hpp"
 #include "actors/core/web/web_rules.hpp"
 #include "actors/file_board.hpp"
+#include "actors/health_board.hpp"
 #include "actors/io_thread.hpp"
 #include "actors/journal_gauges.hpp"
 #include "actors/open_queries.hpp"
@@ -94,6 +95,7 @@ struct directory : core::session_commons {
   std::atomic<std::shared_ptr<const facts>> secrets{std::make_shared<const facts>()};
 
   trouble_board troubles;
+  mutable health_board health;
 
   /// Answers the questions that other nodes pass on, once the node has started.
   std::atomic<std::weak_ptr<admin_endpoint>> operators;
@@ -136,6 +138,7 @@ struct directory : core::session_commons {
     std::atomic<uint64_t> leader{0};
     std::atomic<uint64_t> own_term{0}; ///< The term in which this node leads; 0 if it does not.
     std::atomic<uint64_t> purged_before{0}; ///< The purger wants earlier entries out of the log.
+    std::atomic<uint64_t> lag{0};           ///< As in core::replica::lag.
   };
   std::array<group_view, group_count> groups;
   std::shared_ptr<core::copy_turns> copy_turns = std::make_shared<core::copy_turns>();
@@ -378,6 +381,7 @@ template <class Self>
 moment now_of(Self* self, directory& dir, time_us skipped = skipped_time) {
   auto now = now_of(self, skipped);
   now.leap = dir.clock.leap(now.wall - skipped, now.steady);
+  now.postponed = std::max<time_us>(dir.health.postponement() - now.leap, 0);
   return now;
 }
 

@@ -5,6 +5,7 @@
 #include "actors/core/files/bucket_job.hpp"
 #include "actors/core/mail/batches.hpp"
 #include "actors/core/webhooks/post.hpp"
+#include "schema/admin.hpp"
 #include "schema/peer/cluster_map.hpp"
 #include "schema/peer/peer_frame.hpp"
 #include "schema/peer/raft_message.hpp"
@@ -40,6 +41,11 @@ struct peer_message {
   node_message what;
 };
 
+/// An encoded PeerFrame of a relayed link, for the direct connection to its next hop.
+struct relayed_frame {
+  std::string bytes;
+};
+
 /// The cluster map changed.
 struct map_changed {
   std::shared_ptr<const cluster_map> map;
@@ -64,6 +70,7 @@ struct cluster_report {
   std::vector<core::group_news> groups;
   std::map<node_id, file_report> files{}; ///< The latest of each node that has sent one.
   std::map<node_id, std::chrono::microseconds> round_trips{};
+  std::map<node_id, admin::cluster_status::node_health> health{};
 };
 
 /// A node is about to end or is unfit, and shall lead nothing; or is not any more.
@@ -276,6 +283,7 @@ CAF_ADD_TYPE_ID(parley, (parley::hold_order))
 CAF_ADD_TYPE_ID(parley, (parley::hold_report))
 
 CAF_ADD_TYPE_ID(parley, (parley::erasure_job))
+CAF_ADD_TYPE_ID(parley, (parley::relayed_frame))
 CAF_END_TYPE_ID_BLOCK(parley)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::append)
@@ -289,6 +297,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::command)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::committed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::relay_event)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::relay_mail)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::relayed_frame)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::disk_seen)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::dispatcher_event)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::drain)

@@ -15,6 +15,7 @@ class trouble_board {
 public:
   enum class cause : uint8_t {
     disk,           ///< The disk is full, fails, or is very slow.
+    clock,          ///< The clock differs from the majority's.
     bucket,         ///< The bucket has another key or owner. The node takes no uploads.
     vital_settings, ///< Options for files or logins differ. The node takes no uploads.
     other_settings, ///< Other options differ. The node leads all the same.
@@ -44,13 +45,17 @@ public:
     return !get(cause::bucket).empty() || !get(cause::vital_settings).empty();
   }
 
-  bool is_unfit() const {
-    return refuses_uploads() || !get(cause::disk).empty();
+  /// Returns an empty text if the node is fit to lead.
+  std::string why_unfit() const {
+    for (auto of : {cause::disk, cause::clock, cause::bucket, cause::vital_settings})
+      if (auto text = get(of); !text.empty())
+        return text;
+    return {};
   }
 
 private:
   mutable std::mutex mutex_;
-  std::array<std::string, 5> texts_;
+  std::array<std::string, 6> texts_;
 };
 
 } // namespace parley

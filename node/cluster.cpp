@@ -4,6 +4,7 @@
 #include "actors/cluster/fetcher.hpp"
 #include "actors/cluster/replica.hpp"
 #include "actors/core/cluster/membership.hpp"
+#include "node/steady_time.hpp"
 #include "persistence/raft/rows.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/raft.hpp"
@@ -165,6 +166,9 @@ cluster::cluster(node_network& network, const node_options& options, const clust
                  std::shared_ptr<const store> disk)
     : here_(address_of(options, start.map)), dir_(std::move(dir)), network_(network) {
   auto map = std::make_shared<const cluster_map>(start.map);
+  auto now = steady_time();
+  dir_->health.begin({options.self, *map, now});
+  dir_->health.judge(real_clock(), now);
   for (size_t i = 0; i < group_count; ++i)
     dir_->replicas.push_back(
       network_.system().spawn(replica, group_id{static_cast<uint8_t>(i)}, map, life, dir_, disk));

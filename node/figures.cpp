@@ -1,6 +1,7 @@
 #include "node/figures.hpp"
 
 #include "node/options/options.hpp"
+#include "node/steady_time.hpp"
 #include "persistence/rocks/rocks_metrics.hpp"
 #include "schema/cluster_settings.hpp"
 #include "schema/limits/engine.hpp"
@@ -119,6 +120,30 @@ void gather_http(const http_figures& routes, gathering& out) {
   out.put(std::move(times));
 }
 
+void gather_cluster_health(const directory& dir, gathering& out) {
+  auto now = steady_time();
+  auto own =
+    dir.health.with_view([&](auto& view) { return view.describe(real_clock(), now)[dir.self]; });
+  uint64_t lag = 0;
+  for (auto& x : dir.groups)
+    lag = std::max(lag, x.lag.load());
+  out.counter("parley_elections_total", "Elections that this node has won. Only in a cluster.",
+              static_cast<double>(dir.health.elections_won));
+  out.gauge("parley_replica_lag_entries",
+            "The most log entries that a reachable replica lacks, in the groups that this node "
+            "leads. Only in a cluster.",
+            static_cast<double>(lag));
+  out.gauge("parley_links_broken",
+            "Nodes that this node reaches only through other nodes. Only in a cluster.",
+            static_cast<double>(own.broken_links.size()));
+  out.counter("parley_frames_relayed_total",
+              "Frames that this node has relayed between other nodes. Only in a cluster.",
+              static_cast<double>(dir.health.frames_relayed));
+  out.gauge("parley_clock_skew_seconds",
+            "How far this node's clock is ahead of the median of all nodes. Only in a cluster.",
+            static_cast<double>(own.clock_skew_us) / 1e6);
+}
+
 void gather_state(const directory& dir, gathering& out) {
   auto number = [](const auto& x) { return static_cast<double>(x); };
   double rooms = 0;
@@ -154,9 +179,9 @@ void gather_state(const directory& dir, gathering& out) {
             "Whether an option that all nodes should share differs on this one. Only in a cluster.",
             differs ? 1 : 0);
   out.gauge("parley_unfit_to_lead",
-            "Whether the node leaves leading to others, because of its disk or its options. "
-            "Only in a cluster.",
-            dir.troubles.is_unfit() ? 1 : 0);
+            "Whether the node leaves leading to others, because of its disk, its clock or its "
+            "options. Only in a cluster.",
+            dir.troubles.why_unfit().empty() ? 0 : 1);
   auto led = [&dir, &number](uint64_t by) {
     return number(std::count_if(dir.groups.begin(), dir.groups.end(),
                                 [by](const auto& x) { return x.leader.load() == by; }));
@@ -166,6 +191,7 @@ void gather_state(const directory& dir, gathering& out) {
             led(dir.self.value));
   out.gauge("parley_groups_without_leader",
             "Groups for which this node has no leader on record. Only in a cluster.", led(0));
+  gather_cluster_health(dir, out);
 }
 
 void gather_files(const file_board::findings& x, gathering& out) {

@@ -2,6 +2,7 @@
 
 #include "actors/log.hpp"
 #include "actors/webhooks/http_client.hpp"
+#include "node/steady_time.hpp"
 #include "schema/limits/logins.hpp"
 #include "schema/text/text_file.hpp"
 
@@ -10,11 +11,6 @@
 namespace parley {
 
 namespace {
-
-key_ring::time steady_time() {
-  return std::chrono::duration_cast<key_ring::time>(
-    std::chrono::steady_clock::now().time_since_epoch());
-}
 
 /// Random bytes have some, and may be a secret.
 bool has_controls(std::string_view x) {

@@ -22,6 +22,7 @@
 #include "node/first_start.hpp"
 #include "node/log/audit_log.hpp"
 #include "node/secrets/key_watch.hpp"
+#include "node/steady_time.hpp"
 #include "persistence/backup/changed_keys.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
@@ -411,7 +412,8 @@ void node::look_after() {
   }
   if (issuer_)
     issuer_->look_after();
-  (void)why_not_ready(); // Its start may end while nobody asks.
+  if (cluster_)
+    move_clients_unless_serving();
   auto is_led_here = [this](const auto& x) { return x.leader == dir_->self.value; };
   if (cluster_
       && std::none_of(dir_->groups.begin(), dir_->groups.begin() + shard_count, is_led_here))
@@ -419,31 +421,13 @@ void node::look_after() {
   backups_->look_after();
   release_clients_in_time();
   using namespace std::chrono;
-  auto steady = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
-  if (steady < expire_audit_at_)
+  auto steady = steady_time();
+  if (steady < expire_audit_at_ || dir_->health.postponement() != 0)
     return;
   expire_audit_at_ = steady + limits::audit_expire_every;
   auto wall = real_clock();
   auto trusted = system_clock::time_point{microseconds{wall - dir_->clock.leap(wall, steady)}};
   expire_audit_logs(trusted - audit_for_);
-}
-
-/// In a cluster the controller tells the others, and the replicas hand their groups over.
-void node::look_at_disk() {
-  using namespace std::chrono;
-  auto now = duration_cast<microseconds>(steady_clock::now().time_since_epoch());
-  disk_look seen{disk_->condition(), failures_of(*disk_),
-                 dir_->journal_gauges.take_longest_write(now)};
-  auto trouble = disk_watch_.look(seen);
-  if (cluster_
-      && dir_->troubles.set(
-        trouble_board::cause::disk,
-        trouble.empty() ? "" : trouble + ", so this node leaves leading to others")) {
-    if (trouble.empty())
-      log::info("event=fit-to-lead");
-    else
-      log::warn("event=unfit-to-lead text={}", trouble);
-  }
 }
 
 /// Rows that retention has let go stay in the store's files until a compaction meets them. A full

@@ -1,15 +1,15 @@
 #pragma once
 
+#include "actors/core/cluster/disk_watch.hpp"
+#include "actors/core/cluster/readiness.hpp"
 #include "actors/directory.hpp"
 #include "actors/storage/journal.hpp"
 #include "node/client_io.hpp"
 #include "node/cluster.hpp"
-#include "node/disk_watch.hpp"
 #include "node/figures.hpp"
 #include "node/http/http_endpoint.hpp"
 #include "node/issuer.hpp"
 #include "node/machine.hpp"
-#include "node/readiness.hpp"
 #include "node/runtime.hpp"
 #include "persistence/files/file_store.hpp"
 #include "persistence/store.hpp"
@@ -141,6 +141,7 @@ private:
   status rule_old_tokens(const incarnation& own, uint16_t agreed, effect& change);
   std::string why_undecided() const;
   void look_at_disk();
+  void move_clients_unless_serving();
   void shrink_if_full();
   status make_service_account(const std::filesystem::path& data_dir,
                               const std::optional<std::string>& before, effect& out);
@@ -158,7 +159,7 @@ private:
   status open_admin_endpoint(const node_options& options);
   status open_http_endpoint(const node_options& options);
   std::vector<prometheus::MetricFamily> figures() const;
-  leaders_seen look_at_leaders() const;
+  core::cluster_seen look_at_cluster() const;
 
   /// Returns an empty text if the node may get clients. With `all`, every shard needs a leader.
   std::string why_not_ready(bool all = false) const;
@@ -199,7 +200,7 @@ private:
   std::unique_ptr<http_endpoint> http_;
   archiver_actor archiver_;
   journal_watch journal_watch_;
-  disk_watch disk_watch_;
+  core::disk_watch disk_watch_;
   bool has_told_of_restore_ = false;
   bool has_fenced_ = false;          ///< This start has fenced the deployment that it replaces.
   std::atomic<bool> is_open_{false}; ///< Until then, the HTTP endpoint only says that it starts.
@@ -207,7 +208,8 @@ private:
   bool is_prepared_ = false;
   int admin_socket_ = -1;
   std::chrono::steady_clock::time_point started_at_; ///< When it began to look for other nodes.
-  mutable readiness readiness_;
+  mutable core::readiness readiness_;
+  std::optional<std::chrono::steady_clock::time_point> move_clients_at_;
   std::chrono::days audit_for_{};
   std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
   uint64_t epoch_ = 0;                          ///< How often this store was started.

@@ -205,25 +205,6 @@ std::vector<prometheus::MetricFamily> node::figures() const {
     why_not_ready().empty());
 }
 
-leaders_seen node::look_at_leaders() const {
-  using namespace std::chrono;
-  leaders_seen result{
-    {}, dir_->peers.any_stays(), duration_cast<seconds>(steady_clock::now() - started_at_)};
-  for (size_t i = 0; i < group_count; ++i)
-    result.leaderless[i] = dir_->groups[i].leader == 0;
-  return result;
-}
-
-std::string node::why_not_ready(bool all) const {
-  auto why = why_not_serving(*dir_, *disk_);
-  if (why.empty() && dir_->holds_clients)
-    why = "the takeover has not recorded its timeline yet";
-  if (!why.empty() || !cluster_)
-    return why;
-  why = all ? readiness::why_not_all(look_at_leaders()) : readiness_.why_not(look_at_leaders());
-  return why.empty() ? dir_->settings_known().text : why;
-}
-
 status node::open_http_endpoint(const node_options& options) {
   if (!options.http || http_)
     return {};

@@ -658,6 +658,18 @@ struct AdminReply $variant("body") $otherwise("unknown") {
       # Lets no client in and shall lead nothing, for it is about to end.
       roundTripUs @6 :UInt32;
       # From the node that was asked. 0: it is not measured.
+      health @7 :Health $sparse;
+      # None for a node that is unreachable, or older than 0.6.0.
+    }
+
+    struct Health {
+      ready @0 :Bool;
+      trouble @1 :Text;
+      # Why the node should lead nothing. Empty if it is fit.
+      clockSkewUs @2 :Int64;
+      # How far its clock is ahead of the median of all nodes.
+      brokenLinks @3 :List(UInt64);
+      # The reachable nodes with which it cannot exchange frames directly.
     }
 
     struct Group {

@@ -262,6 +262,15 @@ struct draining {
 
 /// The cluster as one node sees it.
 struct cluster_status {
+  struct node_health {
+    bool ready = false;
+    std::string trouble{};     ///< Why it should lead nothing. Empty if it is fit.
+    int64_t clock_skew_us = 0; ///< Ahead of the median of all nodes.
+
+    /// The reachable nodes with which it cannot exchange frames directly.
+    std::vector<node_id> broken_links{};
+  };
+
   struct node {
     node_id id;
     std::string address;
@@ -272,6 +281,9 @@ struct cluster_status {
 
     /// From `asked`. 0: it is not measured.
     uint32_t round_trip_us = 0;
+
+    /// None for a node that is unreachable, or older than 0.6.0.
+    std::optional<node_health> health{};
   };
 
   /// A replica that lacks files, or has not yet compared its files with its rows.

@@ -25,6 +25,7 @@ struct PeerFrame {
   # 0: a node with an empty disk. The answer is a frame with the map; a `change` may ask to replace a node.
   link @3 :UInt64;
   # Rises whenever something that was sent may not have arrived; a node's later starts have higher ones.
+  # 0: a probe of the direct path, while the link is relayed.
   number @4 :UInt64;
   # 1, 2, 3 ... on each link.
   takenLink @5 :UInt64;
@@ -53,6 +54,10 @@ struct PeerFrame {
   # Like `cluster`, for the sender's other keys while the cluster key changes.
   parentIncarnation @18 :UInt64 = 2;
   # The id of the incarnation whose data the sender's was restored from. 2: unknown.
+  via @19 :List(UInt64) $sparse;
+  # The nodes that relay the frame, in order. Empty: it goes directly to `to`.
+  hearsReceiver @20 :Bool;
+  # The sender has lately had a direct frame from the receiver. Builds before 0.6.0 never set it.
 
   struct Letter $rule("names_a_group") {
     # From a replica of a shard to another.
@@ -117,6 +122,8 @@ struct Door {
   # The format with which, as it knows, all nodes have marked their stores.
   settings @9 :List(Setting) $sparse;
   # The options that all nodes should have alike.
+  health @10 :HealthReport $sparse;
+  # Builds before 0.6.0 send none.
 
   struct Setting {
     name @0 :Text;
@@ -126,6 +133,16 @@ struct Door {
     rekeyed @3 :UInt64;
     # A bit for each shard whose files are known to need no other key than the first.
   }
+}
+
+struct HealthReport {
+  clock @0 :Int64;
+  # The sender's wall clock, in microseconds since 1970.
+  links @1 :List(UInt64);
+  # The nodes with which it exchanges frames directly, in both directions.
+  ready @2 :Bool;
+  trouble @3 :Text;
+  # Why it should lead nothing, for operators. Empty if it is fit.
 }
 
 struct FileReport $rule("keep_a_gap_per_shard") {

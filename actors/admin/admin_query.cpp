@@ -42,6 +42,8 @@ admin::cluster_status status_of(const cluster_report& x, node_id asked) {
                             node.leaving, node.id == asked || is_in(x.linked), is_in(x.draining)});
     if (auto at = x.round_trips.find(node.id); at != x.round_trips.end() && is_in(x.linked))
       result.nodes.back().round_trip_us = static_cast<uint32_t>(at->second.count());
+    if (auto at = x.health.find(node.id); at != x.health.end())
+      result.nodes.back().health = at->second;
   }
   for (size_t i = 0; i < x.groups.size(); ++i) {
     auto& [leader, what] = x.groups[i];

@@ -82,10 +82,9 @@ void controller_state::handle(const reachable& x) {
     linked_.insert(x.peer);
   else
     linked_.erase(x.peer);
-  if (x.yes)
-    tell_own_info();
-  else
+  if (!x.yes)
     dir_->peers.set_info(x.peer, std::nullopt);
+  tell_own_info();
   watch_files();
 }
 
@@ -220,19 +219,21 @@ file_report controller_state::own_files() const {
 
 // -- where clients may go ----------------------------------------------------------------
 
-/// Now and then, for a message may be lost. A full node names no address, so that nodes of any
-/// release stop sending clients to it.
+/// Now and then, for a message may be lost. A node that is full or cannot serve names no address,
+/// so that nodes of any release stop sending clients to it.
 void controller_state::tell_own_info() {
-  note_reluctance(as_.node, draining_.contains(as_.node), dir_->troubles.is_unfit());
+  judge_health();
   auto margin = is_full_ ? dir_->connections_max * limits::reopen_at_free_percent / 100 : 0;
   is_full_ = dir_->connections + margin >= dir_->connections_max;
-  node_info own{is_full_ ? "" : dir_->advertised, draining_.contains(as_.node)};
+  auto is_closed = is_full_ || dir_->health.moves_clients;
+  node_info own{is_closed ? "" : dir_->advertised, draining_.contains(as_.node)};
   own.format = dir_->format;
-  own.web = is_full_ ? "" : dir_->web.address;
+  own.web = is_closed ? "" : dir_->web.address;
   own.files = own_files();
   own.unfit = unfit_.contains(as_.node);
   own.agreed = dir_->agreed_format;
   own.settings = *dir_->shared_settings.load();
+  own.health = dir_->health.with_view([](auto& view) { return view.own_report(real_clock()); });
   auto endpoint = encode(own);
   for (auto& [node, peer] : dir_->peers.all())
     self->send(peer, node_message{map_group, endpoint, node_message_kind::info});
@@ -243,7 +244,10 @@ void controller_state::hear_info(const peer_message& x) {
   if (!endpoint)
     return;
   note_reluctance(x.from, endpoint->draining, endpoint->unfit);
-  // Sessions tell their clients of every change in the rest, so the report is kept apart.
+  dir_->health.with_view(
+    [&](auto& view) { view.hear(x.from, std::exchange(endpoint->health, std::nullopt), now()); });
+  judge_health();
+  // Sessions tell their clients of every change in the rest, so the reports are kept apart.
   files_.hear(x.from, std::exchange(endpoint->files, std::nullopt));
   said_[x.from] = *endpoint;
   endpoint->unfit = false;
@@ -252,6 +256,20 @@ void controller_state::hear_info(const peer_message& x) {
   compare_settings();
   if (linked_.contains(x.from)) // Or nobody would say that it is gone.
     dir_->peers.set_info(x.from, std::move(endpoint));
+}
+
+void controller_state::judge_health() {
+  auto verdict = dir_->health.judge(real_clock(), now());
+  using cause = trouble_board::cause;
+  auto had_wrong_clock = !dir_->troubles.get(cause::clock).empty();
+  dir_->troubles.set(cause::clock, verdict.has_wrong_clock ? verdict.trouble() : "");
+  if (verdict.has_wrong_clock && !had_wrong_clock)
+    log::warn("event=clock-wrong text={}", verdict.trouble());
+  if (!verdict.has_wrong_clock && had_wrong_clock)
+    log::info("event=clock-agrees");
+  auto trouble = verdict.is_cut_off ? verdict.trouble() : dir_->troubles.why_unfit();
+  note_reluctance(as_.node, draining_.contains(as_.node), !trouble.empty());
+  dir_->health.with_view([&trouble](auto& view) { view.set_trouble(trouble); });
 }
 
 void controller_state::note_reluctance(node_id who, bool draining, bool unfit) {
@@ -359,6 +377,7 @@ void controller_state::carry_out(core::controller_actions&& out) {
 void controller_state::adopt(const std::shared_ptr<const cluster_map>& map) {
   log::info("event=map epoch={} nodes={}", map->epoch, map->nodes.size());
   learn_identity_(*map);
+  dir_->health.with_view([&map](auto& view) { view.assign(*map); });
   for (auto& x : map->nodes)
     meet(x);
   dir_->peers.set_removed(map->removed);
@@ -414,6 +433,8 @@ void controller_state::report(const admin_query_actor& to, status done) {
   x.groups.assign(core_->groups().begin(), core_->groups().end());
   x.files = files_.reports();
   x.round_trips = dir_->peers.round_trips();
+  x.health =
+    dir_->health.with_view([this](auto& view) { return view.describe(real_clock(), now()); });
   caf::anon_send(to, std::move(x));
 }
 

@@ -69,6 +69,7 @@ private:
   file_report own_files() const;
   void tell_own_info();
   void hear_info(const peer_message& x);
+  void judge_health();
   void note_reluctance(node_id who, bool draining, bool unfit);
   void compare_settings();
   void agree_on_formats();

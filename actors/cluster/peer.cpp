@@ -55,14 +55,17 @@ void peer_state::lost(const caf::down_msg& x) {
 void peer_state::report() {
   if (link_->renewed())
     relink(); // Before sessions of that node, which may be gone, count as there again.
-  auto open = link_->open(now_of(self).steady);
-  if (open != std::exchange(reported_open_, open)) {
+  auto state = link_->state(now_of(self).steady);
+  if (state == reported_)
+    return;
+  dir_->health.with_view([&](auto& view) { view.set_link(other_, state); });
+  if (auto open = state.open; open != std::exchange(reported_, state).open) {
     for (auto& x : dir_->replicas)
       self->send(x, reachable{other_, open});
     for (auto& x : dir_->shards)
       caf::anon_send(x, reachable{other_, open});
-    self->send(dir_->controller, reachable{other_, open});
   }
+  self->send(dir_->controller, reachable{other_, state.open});
 }
 
 void peer_state::relink() {
@@ -85,7 +88,25 @@ void peer_state::tick_now() {
   if (!std::exchange(began_, true))
     self->send(connector_, peer_actor{self});
   dir_->peers.set_round_trip(other_, link_->round_trip());
+  choose_route();
   flush(true);
+}
+
+void peer_state::choose_route() {
+  auto now = now_of(self).steady;
+  auto before = link_->via();
+  core::relay_route detour;
+  if (!before.empty() || !link_->state(now).direct)
+    detour = dir_->health.with_view([&](auto& view) { return view.detour(other_, before); });
+  link_->choose_route(detour, now);
+  if (auto probe = link_->probe(now))
+    self->send(exchange_, std::string{probe->bytes()});
+  if (link_->via() == before)
+    return;
+  if (link_->via().empty())
+    log::info("event=relay-ended node={}", other_.value);
+  else
+    log::warn("event=link-relayed node={} via={}", other_.value, link_->via().front().value);
 }
 
 // -- out --------------------------------------------------------------------------------
@@ -112,8 +133,21 @@ void peer_state::flush(bool confirm) {
   link_->belong_to(dir_->founded_with, dir_->incarnation_id, dir_->parent_incarnation);
   link_->carry_beat(dir_->backlog->beat());
   for (auto& bytes : link_->take(now_of(self).steady, confirm))
-    self->send(exchange_, std::string{bytes.bytes()});
+    send(bytes);
   report();
+}
+
+void peer_state::send(const frame& x) {
+  if (link_->via().empty())
+    self->send(exchange_, std::string{x.bytes()});
+  else if (auto first = dir_->peers.find(link_->via().front()))
+    self->send(first, relayed_frame{std::string{x.bytes()}});
+}
+
+/// The window of the frame's own link limits how much can queue here.
+void peer_state::pass_on(relayed_frame& x) {
+  if (exchange_ && reported_.direct)
+    self->send(exchange_, std::move(x.bytes));
 }
 
 // -- in ---------------------------------------------------------------------------------
@@ -182,6 +216,7 @@ peer_actor::behavior_type peer(self_of<peer_actor, peer_state> self, node_id oth
     self, [](auto self, node_mails& x) { self->state.say(x); },
     [](auto self, node_message& x) { self->state.say(x); },
     [](auto self, peer_frame& x) { self->state.hear(x); },
+    [](auto self, relayed_frame& x) { self->state.pass_on(x); },
     [](auto self, const exchange_actor& x) { self->state.found(x); },
     [](auto self, const std::string& x) {
       if (auto refusal = decode_peer_refusal(x))
@@ -211,7 +246,9 @@ void exchange_state::hand_over(const std::string& bytes) {
   if (of_newcomer)
     return void(self->delegate(dir->controller, *std::move(x)));
   if (auto foreign = x && x->cluster == cluster ? refusal_of_origin(*x) : std::nullopt)
-    return refuse(x->from, *std::move(foreign));
+    return refuse(*x, *std::move(foreign));
+  if (auto next = x && x->cluster == cluster ? core::next_hop(*x, dir->self) : std::nullopt)
+    return relay(*x, *next, bytes);
   auto from = x ? sender_of(*x) : core::known_sender{};
   auto refusal = x ? core::refusal_of(*x, cluster, dir->self, dir->format, from)
                    : peer_refusal{"this node does not understand the frame", false};
@@ -222,7 +259,16 @@ void exchange_state::hand_over(const std::string& bytes) {
   if (x)
     for (auto& message : core::maps_of_stranger(*x, cluster, dir->self, from))
       self->send(dir->controller, peer_message{x->from, std::move(message)});
-  refuse(x ? x->from : node_id{}, *std::move(refusal));
+  refuse(std::move(x).value_or(peer_frame{}), *std::move(refusal));
+}
+
+/// The receiver checks the rest.
+void exchange_state::relay(const peer_frame& x, node_id next, const std::string& bytes) {
+  auto peer = dir->peers.find(next);
+  if (!peer || !sender_of(x).member)
+    return;
+  ++dir->health.frames_relayed;
+  self->send(peer, relayed_frame{bytes});
 }
 
 /// Refuses a node with this cluster's key, but with other data.
@@ -233,10 +279,12 @@ std::optional<peer_refusal> exchange_state::refusal_of_origin(const peer_frame& 
   return refusal ? refusal : core::refusal_of_incarnation(x, dir->incarnation_id);
 }
 
-void exchange_state::refuse(node_id from, peer_refusal why) {
-  log(from, why.text);
+/// A relay would take the refusal of a relayed frame for its own.
+void exchange_state::refuse(const peer_frame& x, peer_refusal why) {
+  log(x.from, why.text);
   why.incarnation = dir->incarnation_id;
-  answer(encode(why));
+  if (x.via.empty())
+    answer(encode(why));
 }
 
 void exchange_state::answer(const frame& x) {

@@ -34,6 +34,7 @@ struct peer_state {
   void say(node_mails& x);
   void say(node_message& x);
   void hear(peer_frame& x);
+  void pass_on(relayed_frame& x);
   void found(const exchange_actor& x);
   void refused(const peer_refusal& x);
   void lost(const caf::down_msg& x);
@@ -44,6 +45,8 @@ struct peer_state {
   peer_actor::pointer self;
 
 private:
+  void choose_route();
+  void send(const frame& x);
   void flush_soon();
   void report();
   void relink();
@@ -57,7 +60,7 @@ private:
   std::optional<core::link> link_;
   bool began_ = false;
   bool flushing_ = false;
-  bool reported_open_ = false;
+  core::link_state reported_;
   std::string refusal_; ///< The last that was logged.
 };
 
@@ -65,8 +68,8 @@ private:
 peer_actor::behavior_type peer(self_of<peer_actor, peer_state> self, node_id other,
                                core::node_self as, connector_actor connector, directory_ptr dir);
 
-/// Hands what other nodes send to their peers, and tells those that are not in
-/// the cluster so. Logs each of them once for each reason.
+/// Hands what other nodes send to their peers, relays what is for a third node, and refuses nodes
+/// that are not in the cluster. Logs each of them once for each reason.
 ///
 /// Lifecycle: one per node of a cluster, published by the composition root, as
 /// long as the node.
@@ -84,8 +87,9 @@ struct exchange_state {
   std::shared_ptr<const std::atomic<bool>> started; ///< Until then `dir` has only `link_keys`.
 
 private:
+  void relay(const peer_frame& x, node_id next, const std::string& bytes);
   std::optional<peer_refusal> refusal_of_origin(const peer_frame& x) const;
-  void refuse(node_id from, peer_refusal why);
+  void refuse(const peer_frame& x, peer_refusal why);
   void answer(const frame& x);
   core::known_sender sender_of(const peer_frame& x) const;
   void log(node_id from, const std::string& text);

@@ -5,6 +5,7 @@
 #include "actors/storage/read_settings.hpp"
 #include "actors/trace.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/raft.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/send.hpp>
@@ -26,6 +27,7 @@ void replica_state::start(group_id id, const cluster_map& map, uint64_t life, di
   options.life = life;
   options.turns = dir_->copy_turns;
   options.backlog = dir_->backlog;
+  options.may_lead = [&health = dir_->health] { return health.may_lead(); };
   options.seed = random_number();
   core_.emplace(std::move(options), *disk_);
   core_->assign(map);
@@ -85,6 +87,8 @@ void replica_state::tick_now() {
   core_->set_round_trip(dir_->peers.longest_round_trip());
   core_->tick(now(), out);
   carry_out(std::move(out));
+  if (++ticks_ % (limits::raft_announce_every / limits::raft_tick) == 0)
+    dir_->groups[id_.value].lag = core_->lag();
 }
 
 void replica_state::handle(const peer_message& x) {
@@ -209,6 +213,7 @@ void replica_state::tell_role(const raft::role& x) {
   leads what{x.kind == raft::role_kind::unknown ? node_id{} : x.leader, x.term};
   dir_->groups[id_.value].leader = what.leader.value;
   dir_->groups[id_.value].own_term = x.kind == raft::role_kind::leader ? x.term : 0;
+  dir_->health.elections_won += x.kind == raft::role_kind::leader ? 1 : 0;
   if (id_ == map_group)
     self->send(dir_->controller, what);
   else

@@ -75,6 +75,7 @@ private:
   std::shared_ptr<const store> disk_;
   std::optional<core::replica> core_;
   bool flushing_ = false;
+  uint64_t ticks_ = 0;
   std::unordered_map<writer_id, waiting_writer> writers_;
   std::unordered_map<writer_id, shard_actor> fences_;
   std::unordered_map<core::load_ticket, waiting_load> loads_;

@@ -82,7 +82,6 @@ void outgoing_router_state::tell_all(const unsure& x) {
 }
 
 void outgoing_router_state::drain_all() {
-  thread_->sessions.begin_draining();
   tell_everybody(drain{});
 }
 

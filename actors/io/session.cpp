@@ -35,9 +35,8 @@ void session_state::start(caf::io::connection_handle connection, directory_ptr d
   unsent_ = &self->wr_buf(connection_);
   scribe_ = self->scribe_of(connection_);
   self->configure_read(connection_, caf::io::receive_policy::at_most(limits::session_read_bytes));
-  auto& book = this->thread().sessions;
-  book.open(id_, session_actor{self}, this);
-  if (book.draining())
+  this->thread().sessions.open(id_, session_actor{self}, this);
+  if (dir_->draining)
     self->send(self, drain{}); // Accepted just before.
 }
 

@@ -67,19 +67,9 @@ public:
     return result;
   }
 
-  /// Who opens from now on is to drain.
-  void begin_draining() {
-    draining_ = true;
-  }
-
-  bool draining() const {
-    return draining_;
-  }
-
 private:
   /// Flat, and of a prime size: the ids of one thread have the same low bits.
   tsl::robin_pg_map<session_id, entry> sessions_;
-  bool draining_ = false;
 };
 
 } // namespace parley

@@ -92,6 +92,15 @@ public:
   /// of libraft's own transfer. `busy`: proposals or a change are on their way.
   verdict transfer(node_id to, moment now);
 
+  /// Like transfer(), but does not wait for the own disk. What is proposed then ends with an
+  /// unknown result.
+  void resign(node_id to);
+
+  /// Returns true from the election on. role() is leader only once the own disk has the barrier.
+  bool is_elected() const noexcept {
+    return out_.is_open() && leading_;
+  }
+
   /// Returns true once this replica has applied all that was committed before it started. A
   /// follower knows its leader earlier than that.
   bool has_caught_up() const noexcept {

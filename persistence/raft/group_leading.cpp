@@ -98,8 +98,13 @@ verdict group::transfer(node_id to, moment now) {
     return verdict::not_leader;
   if (leading_->change || applied_ < log_.last() || to == options_.self)
     return verdict::busy;
-  out_.post(to, term(), timeout_now{last_index(), last_term()});
+  resign(to);
   return verdict::accepted;
+}
+
+void group::resign(node_id to) {
+  PARLEY_ASSERT(is_elected());
+  out_.post(to, term(), timeout_now{last_index(), last_term()});
 }
 
 // -- members ------------------------------------------------------------------------------

@@ -66,6 +66,11 @@ nlohmann::json json_of(const admin::cluster_status& x) {
                      {"leads", leads},
                      {"holds", holds},
                      {"shall_hold", shall}});
+    if (node.health)
+      nodes.back()["health"] = {{"ready", node.health->ready},
+                                {"trouble", node.health->trouble},
+                                {"clock_skew_us", node.health->clock_skew_us},
+                                {"broken_links", ids(node.health->broken_links)}};
   }
   auto groups = nlohmann::json::array();
   for (auto& group : x.groups) {

@@ -71,8 +71,28 @@ inline constexpr auto peer_given_up_after = 4s;
 /// may give no address, or that of the pod before, for 30 s.
 inline constexpr auto own_name_within = 120s;
 
-/// A node that has just started waits this long for all shards to have leaders. Then most will do.
-inline constexpr auto ready_with_most_after = 10s;
+/// A link is relayed once its direct path has been down for so long while another node offers a
+/// route. When a node dies, the others' reports agree on that sooner.
+inline constexpr auto relay_after = 1s;
+
+/// A relayed link probes its direct path this often, and returns to it once it has worked for so
+/// long.
+inline constexpr auto probe_every = 500ms;
+inline constexpr auto direct_again_after = 5s;
+
+/// Two clocks agree if they differ by no more than this.
+inline constexpr auto clock_tolerance = 60s;
+
+/// After its start a node leads nothing until a majority's clocks agree, or for this long. A host
+/// that is up is found in that time.
+inline constexpr auto clocks_compared_within = 5s;
+
+/// A node that has been unable to serve for so long sends its clients away, and then repeats that.
+inline constexpr auto move_clients_after = 5s;
+inline constexpr auto move_clients_every = 30s;
+
+/// A node that has just started waits this long for all shards to have leaders. Then some will do.
+inline constexpr auto ready_with_some_after = 10s;
 
 /// Shards that a node copies at a time: one is read while the other one is written.
 inline constexpr unsigned copies_at_once = 2;

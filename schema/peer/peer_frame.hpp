@@ -51,8 +51,8 @@ inline constexpr uint32_t peer_version = 1;
 
 struct peer_frame {
   uint64_t cluster = 0;
-  node_id from; ///< 0: a newcomer (core/cluster/newcomer.hpp).
-  link_number link = 0;
+  node_id from;               ///< 0: a newcomer (core/cluster/newcomer.hpp).
+  link_number link = 0;       ///< 0: a probe of the direct path.
   uint64_t number = 0;        ///< 1, 2, 3 ... on each link.
   link_number taken_link = 0; ///< A link of the receiver's, and ...
   uint64_t taken = 0;         ///< ... bytes that arrived on it.
@@ -69,6 +69,8 @@ struct peer_frame {
   uint32_t echo = 0;
   std::vector<uint64_t> other_keys{}; ///< Like `cluster`, for the sender's other keys.
   uint64_t parent_incarnation = parley::incarnation::unknown;
+  std::vector<node_id> via{};  ///< The nodes that relay it, in order.
+  bool hears_receiver = false; ///< The sender has lately had a direct frame from `to`.
 };
 
 frame encode(const peer_frame& x);
@@ -87,6 +89,16 @@ struct shared_setting {
   friend bool operator==(const shared_setting&, const shared_setting&) = default;
 };
 
+/// One node's share of core::cluster_health.
+struct health_report {
+  time_us clock = 0;            ///< Its wall clock.
+  std::vector<node_id> links{}; ///< It exchanges frames directly with these, in both directions.
+  bool ready = false;
+  std::string trouble{}; ///< Why it should lead nothing. Empty if it is fit.
+
+  friend bool operator==(const health_report&, const health_report&) = default;
+};
+
 /// What a node says of itself to the others.
 struct node_info {
   std::string clients;   ///< Where it listens for clients: HOST:PORT; may be empty.
@@ -98,6 +110,7 @@ struct node_info {
   bool unfit = false;                       ///< It should lead nothing.
   uint16_t agreed = 0;                      ///< The format that it knows all stores to have.
   std::vector<shared_setting> settings{};
+  std::optional<health_report> health{}; ///< Builds before 0.6.0 send none.
 
   friend bool operator==(const node_info&, const node_info&) = default;
 };

@@ -83,6 +83,7 @@ struct two_nodes : shard_fixture {
         },
         [](node_message&) {},
         [](peer_frame&) {},
+        [](relayed_frame&) {},
         [](const exchange_actor&) {},
         [](const std::string&) {},
         [](caf::unit_t) {},

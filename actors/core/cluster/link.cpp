@@ -109,15 +109,30 @@ void link::begin(time now) {
   renewed_ = true;
 }
 
-void link::connected(time now) {
-  connected_ = true;
+void link::change_path(time now) {
+  lost_ = true;
+  if (!has_path())
+    return;
   begin(now);
   abandoned_ = 0;
 }
 
+void link::connected(time now) {
+  connected_ = true;
+  if (via().empty())
+    change_path(now);
+}
+
 void link::disconnected() {
   connected_ = false;
-  lost_ = true;
+  route_.disconnected();
+  lost_ = lost_ || via().empty();
+}
+
+/// A refusal shows that the direct path works, and the other side would refuse relayed frames too.
+void link::choose_route(const relay_route& detour, time now) {
+  if (route_.choose(now < refused_until_ ? relay_route{} : detour, now))
+    change_path(now);
 }
 
 void link::refused(time now) {
@@ -127,7 +142,7 @@ void link::refused(time now) {
 }
 
 bool link::open(time now) const {
-  if (!connected_ || now < refused_until_)
+  if (!has_path() || now < refused_until_)
     return false;
   auto on_its_way = sent_ - confirmed_;
   auto silent = on_its_way > 0 && now >= progress_at_ + limits::peer_silence;
@@ -142,6 +157,7 @@ bool link::renewed() noexcept {
 facts link::describe(time now) const {
   return {{"connected", connected_},
           {"open", open(now)},
+          {"relayed-by", via().empty() ? 0 : via().front().value},
           {"link", link_},
           {"round-trip", round_trip()},
           {"frames-sent", number_},
@@ -182,7 +198,7 @@ std::vector<frame> link::take(time now, bool confirm) {
     messages_.clear();
     mails_.clear();
     // Or two that fell silent together would wait for each other for ever.
-    if (connected_ && number_ != 0 && (taken_ != taken_told_ || overdue))
+    if (has_path() && number_ != 0 && (taken_ != taken_told_ || overdue))
       pack(result, now);
   } else {
     if (lost_)
@@ -199,18 +215,33 @@ std::vector<frame> link::take(time now, bool confirm) {
   return result;
 }
 
+std::optional<frame> link::probe(time now) {
+  if (via().empty() || !connected_ || now < probe_at_)
+    return std::nullopt;
+  probe_at_ = now + limits::probe_every;
+  return encode(envelope(now));
+}
+
+peer_frame link::envelope(time now) const {
+  peer_frame result{self_.cluster, self_.node, 0, 0, heard_link_, taken_, {}, {}, self_.disk};
+  result.to = other_;
+  result.other_keys = other_keys_;
+  result.beat = beat_;
+  result.founded_with = self_.founded_with;
+  result.incarnation = self_.incarnation;
+  result.parent_incarnation = self_.parent_incarnation;
+  result.hears_receiver = route_.hears(now);
+  return result;
+}
+
 void link::pack(std::vector<frame>& out, time now) {
   auto message = messages_.begin();
   auto mail = mails_.begin();
   do {
-    peer_frame next{self_.cluster, self_.node, link_, ++number_, heard_link_,
-                    taken_,        {},         {},    self_.disk};
-    next.to = other_;
-    next.other_keys = other_keys_;
-    next.beat = beat_;
-    next.founded_with = self_.founded_with;
-    next.incarnation = self_.incarnation;
-    next.parent_incarnation = self_.parent_incarnation;
+    auto next = envelope(now);
+    next.link = link_;
+    next.number = ++number_;
+    next.via = via();
     meter_.stamp(next, now);
     size_t bytes = 0;
     while (message != messages_.end() && bytes < limits::peer_frame_bytes) {
@@ -252,8 +283,10 @@ void link::take_confirmation(const peer_frame& x, time now) {
 
 link::arrival link::hear(peer_frame&& x, time now) {
   arrival result;
-  if (x.link < heard_link_)
-    return result; // A newer link has overtaken it.
+  if (x.via.empty())
+    route_.take(x, now);
+  if (x.link == 0 || x.link < heard_link_)
+    return result; // It is a probe, or a newer link has overtaken it.
   auto is_incomplete = x.number != (x.link == heard_link_ ? heard_number_ + 1 : 1);
   if (x.link != heard_link_ || is_incomplete) {
     result.renewed = true;

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "actors/core/cluster/link_route.hpp"
 #include "actors/core/cluster/round_trip_meter.hpp"
 #include "actors/core/mail/mail_codec.hpp"
 #include "schema/peer/peer_frame.hpp"
 
 #include <chrono>
+#include <optional>
 #include <unordered_map>
 #include <vector>
 
@@ -38,6 +40,9 @@ struct node_self {
 ///
 /// What a link leaves unconfirmed may still wait in the connection. It counts against
 /// limits::peer_unread_bytes until the other side has heard a later link.
+///
+/// If the direct path is down, other nodes relay the frames (link_route.hpp). A change of the route
+/// begins a new link, so frames on the old route cannot overtake those on the new one.
 class link {
 public:
   using time = std::chrono::microseconds;
@@ -70,8 +75,24 @@ public:
     other_keys_.assign(keys.begin() + 1, keys.end());
   }
 
+  /// These two are about the direct connection.
   void connected(time now);
   void disconnected();
+
+  /// Takes the best route that avoids the direct path, at each tick.
+  void choose_route(const relay_route& detour, time now);
+
+  /// The frames of take() go to the first of these nodes, or else to the other node.
+  const relay_route& via() const noexcept {
+    return route_.via();
+  }
+
+  link_state state(time now) const {
+    return {open(now), route_.is_direct_path_up(now), !via().empty()};
+  }
+
+  /// Returns a frame for the direct connection of a relayed link, if one is due.
+  std::optional<frame> probe(time now);
 
   /// The other side does not listen, now: what was on its way is lost. It is
   /// tried again with a new link, for the old one would never be confirmed.
@@ -103,7 +124,13 @@ public:
   arrival hear(peer_frame&& x, time now);
 
 private:
+  bool has_path() const noexcept {
+    return connected_ || !via().empty();
+  }
+
+  void change_path(time now);
   void begin(time now);
+  peer_frame envelope(time now) const;
   void abandon();
   void take_confirmation(const peer_frame& x, time now);
   void pack(std::vector<frame>& out, time now);
@@ -115,6 +142,8 @@ private:
   bool lost_ = false;
   bool renewed_ = false;
   round_trip_meter meter_;
+  link_route route_;
+  time probe_at_{};
 
   // What goes out.
   link_number link_;

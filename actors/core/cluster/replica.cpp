@@ -188,6 +188,9 @@ void replica::tick(raft::moment now, replica_actions& out) {
     return;
   group_->set_election_timeout(election_timeout());
   group_->tick(now_);
+  if (withholds_role_ && options_.may_lead())
+    tell_role();
+  resign_if_unfit();
   steer();
   announce();
   propose();
@@ -423,7 +426,13 @@ void replica::take_role(const raft::role& x) {
   for (auto& batch : std::exchange(pending_, {}))
     refuse(batch);
   refused_.clear(); // Of another epoch, all of them.
-  out_->role = x;
+  tell_role();
+}
+
+/// Once told, a role stands for the term: the rooms of one epoch cannot start twice.
+void replica::tell_role() {
+  withholds_role_ = role_.kind == raft::role_kind::leader && !options_.may_lead();
+  out_->role = withholds_role_ ? raft::role{raft::role_kind::unknown, {}, role_.term} : role_;
 }
 
 void replica::fail(std::string why) {

@@ -11,6 +11,7 @@
 #include "schema/peer/shard_copy.hpp"
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -36,6 +37,10 @@ struct replica_options {
   size_t copy_page_bytes = limits::copy_page_bytes;
   std::shared_ptr<copy_turns> turns = std::make_shared<copy_turns>(); ///< Of its node.
   std::shared_ptr<change_backlog> backlog{}; ///< Likewise; a replica without one keeps nothing.
+
+  /// While this returns false, the host is not told of an election that this replica has won. So
+  /// no room starts on a node whose clock may be wrong.
+  std::function<bool()> may_lead = [] { return true; };
 };
 
 /// A load that waits in the host: the replica only says when it may be served.
@@ -122,8 +127,8 @@ public:
   /// A node, perhaps this one, is about to end and shall not lead; or stays.
   void drains(node_id node, bool yes);
 
-  /// A node, perhaps this one, has a sick disk or wrong settings; or is well again. It leads only
-  /// if no fit node can.
+  /// A node, perhaps this one, has a sick disk, wrong settings or a wrong clock; or is well again.
+  /// It leads only if no fit node can.
   void is_unfit(node_id node, bool yes);
 
   /// Entries before `index` hold what was erased. Say it before each tick: a group that is opened
@@ -155,6 +160,9 @@ public:
   bool awaits_rows() const {
     return !holds_rows() && is_wanted(options_.group.self);
   }
+
+  /// Returns how many entries the slowest reachable voter lacks. It is 0 unless this replica leads.
+  uint64_t lag() const;
 
   /// Nothing while the rows are being replaced.
   const raft::group* group() const noexcept {
@@ -201,6 +209,7 @@ private:
   void confirm();
   void carry_out();
   void take_role(const raft::role& x);
+  void tell_role();
   void write(raft::output& from);
   void end(const raft::proposal_end& x);
   void end(const raft::read_end& x);
@@ -245,6 +254,7 @@ private:
   void change(raft::change_kind what, node_id who);
   void name_heir(node_id x);
   void hand_over();
+  void resign_if_unfit();
   void announce();
   void hear(node_id from, const raft::leading& x);
   void forget_hearsay();
@@ -255,6 +265,7 @@ private:
   std::mt19937_64 random_;
   std::optional<raft::group> group_;
   raft::role role_;
+  bool withholds_role_ = false; ///< It leads, and has not told the host.
   std::set<node_id> unreachable_;
   raft::moment least_timeout_{}; ///< It follows from the round trip.
 
@@ -323,10 +334,11 @@ private:
   bool changing_ = false;
   raft::moment steer_at_{};
   raft::moment announce_at_{};
-  raft::moment prefer_at_{};  ///< When the group may be handed to who shall lead it.
-  node_id heir_;              ///< Gets the group as soon as nothing is proposed.
-  raft::moment heir_until_{}; ///< Then it has not come to it.
-  bool hearsay_ = false;      ///< Its role is what the leader said, not what the group knows.
+  raft::moment prefer_at_{};              ///< When the group may be handed to who shall lead it.
+  node_id heir_;                          ///< Gets the group as soon as nothing is proposed.
+  raft::moment heir_until_{};             ///< Then it has not come to it.
+  std::optional<raft::moment> resign_at_; ///< An unfit leader waits for its disk until then.
+  bool hearsay_ = false; ///< Its role is what the leader said, not what the group knows.
   raft::moment heard_at_{};
 
   raft::moment now_{};

@@ -67,6 +67,17 @@ bool replica::is_behind(node_id x) const {
   return matched == 0 || matched + limits::raft_snapshot_trailing < group_->last_index();
 }
 
+uint64_t replica::lag() const {
+  uint64_t result = 0;
+  if (!group_ || role_.kind != raft::role_kind::leader)
+    return result;
+  for (auto& x : group_->servers())
+    if (x.role == raft::server_role::voter && x.id != options_.group.self
+        && !unreachable_.contains(x.id) && group_->matched(x.id) != 0)
+      result = std::max(result, group_->last_index() - group_->matched(x.id));
+  return result;
+}
+
 void replica::steer() {
   if (!group_ || role_.kind != raft::role_kind::leader || changing_ || map_epoch_ == 0)
     return;
@@ -178,6 +189,19 @@ void replica::hand_over() {
   }
   if (group_->proposals_in_flight() == 0)
     group_->transfer(heir_, now_);
+}
+
+/// hand_over() waits for the proposals, a change of members and the barrier, and all of them need
+/// this node's disk. The followers get the entries without it.
+void replica::resign_if_unfit() {
+  auto heir =
+    unfit_.contains(options_.group.self) && group_->is_elected() ? successor() : node_id{};
+  if (!heir)
+    return resign_at_.reset();
+  if (!resign_at_)
+    resign_at_ = now_ + election_timeout();
+  if (now_ >= *resign_at_)
+    group_->resign(heir);
 }
 
 void replica::announce() {

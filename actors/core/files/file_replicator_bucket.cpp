@@ -241,7 +241,7 @@ void file_replicator::sweep_bucket() {
   if (places_.holds(shard) && places_.leader(shard) == places_.self)
     sweeping_ = begin({.what = bucket_job::verb::sweep,
                        .shard = shard,
-                       .before = now_.trusted() - rules_.grace.count()});
+                       .before = now_.earliest() - rules_.grace.count()});
 }
 
 void file_replicator::survey_bucket() {

@@ -63,11 +63,11 @@ void file_replicator::sweep() {
     for (auto& [user, kept] : unnamed) {
       if (!banned_since(kept.file.hash_bytes(), shard))
         wanted.try_emplace(std::string{kept.file.hash_bytes()}, kept.file, shard);
-      if (leads && now_.trusted() >= kept.since + rules_.grace.count())
+      if (leads && now_.earliest() >= kept.since + rules_.grace.count())
         out_->inboxes.push_back({user, unneeded_file{kept.file.id()}});
     }
   }
-  file_store::wall_time long_ago{std::chrono::microseconds{now_.trusted()} - rules_.grace};
+  file_store::wall_time long_ago{std::chrono::microseconds{now_.earliest()} - rules_.grace};
   auto half_ago = long_ago + rules_.grace / 2;
   auto may_delete =
     now_.steady >= began_at_ + rules_.grace / 2 && (places_.moving() & ~shard_set{held}).none();
@@ -143,7 +143,7 @@ std::optional<time_us> file_replicator::banned_since(std::string_view hash, shar
 
 bool file_replicator::is_long_banned(std::string_view hash, shard_id in) const {
   auto since = banned_since(hash, in);
-  return since && now_.trusted() >= *since + time{limits::banned_file_grace}.count();
+  return since && now_.earliest() >= *since + time{limits::banned_file_grace}.count();
 }
 
 /// Returns `unchanged` if a row of a shard on this node keeps the file.

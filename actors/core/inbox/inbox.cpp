@@ -101,7 +101,7 @@ void inbox::start(moment now, actions& out) {
     for (auto& row : x.results[2])
       if (auto contact = record::decode<record::contact>(row.value.bytes())) {
         presence_.on(*contact);
-        if (is_to_forget(*contact, state_.now.trusted()))
+        if (is_to_forget(*contact, state_.now.earliest()))
           contacts_.when_known([] {}); // Reading them deletes it.
       }
     if (reads_settings_)

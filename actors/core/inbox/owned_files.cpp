@@ -344,7 +344,7 @@ void owned_files::release(file_id file, uint64_t tenant) {
       kept->since = state_.now.trusted();
       result.what.put(keys::kept_file(state_.id, file), record::encode(*kept));
     } else if (kept && kept->names == 0
-               && state_.now.trusted() >= kept->since + rules_.grace.count()) {
+               && state_.now.earliest() >= kept->since + rules_.grace.count()) {
       result = released(*kept, tenant, found);
     }
     result.what.frees = true;

@@ -17,15 +17,29 @@ struct moment {
   std::chrono::microseconds steady{}; ///< Deadlines are counted in this.
   time_us leap = 0; ///< By so much the wall has leapt forward of late (core/base/clock_watch.hpp).
 
-  /// The wall, as far as it is believed: what ends, or is deleted, does so by this.
+  /// While the clocks of a cluster disagree, trusted() may be ahead of the right time by so much.
+  time_us postponed = 0;
+
+  /// The wall, as far as it is believed: what ends does so by this.
   time_us trusted() const noexcept {
     return wall - leap;
+  }
+
+  /// The earliest time that it may be. What cannot be undone waits for it: deletions and tasks. Do
+  /// not store it, because it may be far too early.
+  time_us earliest() const noexcept {
+    return trusted() - postponed;
   }
 
   /// Returns when to look at a timer that is due `at`. The wall clock may be set until then.
   std::chrono::microseconds look_at_timer(time_us at) const noexcept {
     std::chrono::microseconds left{std::max<time_us>(at - trusted(), 0)};
     return steady + std::min<std::chrono::microseconds>(left, limits::timer_looked_at_every);
+  }
+
+  /// Likewise for a task, which is due by earliest().
+  std::chrono::microseconds look_at_task(time_us at) const noexcept {
+    return moment{earliest(), steady}.look_at_timer(at);
   }
 };
 

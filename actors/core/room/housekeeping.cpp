@@ -17,7 +17,7 @@ housekeeping::housekeeping(room_state& room, room_log& log, lookups& reads, case
 }
 
 void housekeeping::look(bool reclaimed) {
-  auto now = room_.now.trusted();
+  auto now = room_.now.earliest();
   auto ends = is_due(room_.due, now);
   auto goes = room_.conversation
               && is_to_delete(*room_.conversation, room_.rules.keep.dissolved, now) && reclaimed
@@ -45,7 +45,7 @@ void housekeeping::end_what_is_over(const rows& found) {
   constexpr std::chrono::microseconds log_kept = limits::room_log_for;
   constexpr std::chrono::microseconds day = std::chrono::hours{24};
   reading_ = false;
-  auto now = room_.now.trusted();
+  auto now = room_.now.earliest();
   auto next = log_.is_settled() ? INT64_MAX : now + day.count(); // For what was written meanwhile.
   auto is_over = [&](time_us end) {
     if (end > now)

@@ -206,9 +206,9 @@ void room::load(const rows& found) {
   for (auto& x : early.places)
     places_.on(x, log_);
   places_.announce(log_);
-  if (has_old_greeting(state_.relation.state(), state_.now.trusted()))
+  if (has_old_greeting(state_.relation.state(), state_.now.earliest()))
     log_.append_apart([this] {
-      state_.relation.forget_old_greetings(state_.now.trusted());
+      state_.relation.forget_old_greetings(state_.now.earliest());
       log_.put_conversation();
     });
   if (conversation && conversation->active == 0 && has_labels(*conversation)

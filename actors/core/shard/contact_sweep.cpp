@@ -25,7 +25,7 @@ std::vector<user_id> contact_sweep::answered(const rows& found, moment now) {
   std::vector<user_id> owners;
   for (auto& row : page)
     if (auto x = record::decode<record::contact>(row.value.bytes());
-        x && is_to_forget(*x, now.trusted()))
+        x && is_to_forget(*x, now.earliest()))
       owners.push_back(keys::user_at_end(row.key.bytes().substr(0, owner_bytes)));
   return owners;
 }

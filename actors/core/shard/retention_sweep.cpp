@@ -46,7 +46,7 @@ void retention_sweep::begin_round(bool has_catalog, const retention_rules& gener
   lacks_catalog_ = !has_catalog;
   reads_catalog_ =
     has_catalog && general.seconds == 0 && general.messages == 0 && general.dissolved == 0;
-  pager_.continue_with(reads_catalog_ ? catalog::due_entries(shard_, now.trusted())
+  pager_.continue_with(reads_catalog_ ? catalog::due_entries(shard_, now.earliest())
                                       : keys::conversations(shard_, {}),
                        now);
 }
@@ -75,9 +75,10 @@ std::vector<conversation_id> retention_sweep::look_at(const std::vector<row>& ro
     auto id = keys::conversation_at_end(row.key.bytes());
     auto keep = stricter(what->keep, general);
     auto made = what->created != 0;
-    if ((made && is_over(oldest_of(*what), keep, now.trusted())) || is_due(what->due, now.trusted())
-        || is_to_delete(*what, general.dissolved, now.trusted())
-        || (what->active == 0 && has_labels(*what)) || has_old_greeting(what->pair, now.trusted())
+    if ((made && is_over(oldest_of(*what), keep, now.earliest()))
+        || is_due(what->due, now.earliest())
+        || is_to_delete(*what, general.dissolved, now.earliest())
+        || (what->active == 0 && has_labels(*what)) || has_old_greeting(what->pair, now.earliest())
         || (needs_backfill(*what) && !upgrading)) {
       over.push_back(id);
     } else if (made && (keep.messages != 0 || what->first > 1)) {

@@ -37,10 +37,10 @@ void timer_watch::tick(moment now, actions& out) {
     return;
   if (auto lost = std::exchange(reading_, std::nullopt))
     lower(next_, *lost);
-  if (!next_ || keys::time_of_timer(next_->bytes()) > now.trusted())
+  if (!next_ || keys::time_of_timer(next_->bytes()) > now.earliest())
     return plan(now);
   reading_ = std::exchange(next_, std::nullopt);
-  auto later = keys::timers(shard_, now.trusted() + 1, INT64_MAX);
+  auto later = keys::timers(shard_, now.earliest() + 1, INT64_MAX);
   out.loads.push_back(
     {shard_, ++token_, {{{*reading_, later.from}, limits::timer_wakes_per_second}, {later, 1}}});
   look_at_ = now.steady + limits::ask_again_after;
@@ -67,7 +67,7 @@ std::vector<keys::timer_owner> timer_watch::answered(const rows& found, moment n
 
 void timer_watch::plan(moment now) {
   look_at_ =
-    next_ ? std::max(not_before_, now.look_at_timer(keys::time_of_timer(next_->bytes()))) : never;
+    next_ ? std::max(not_before_, now.look_at_task(keys::time_of_timer(next_->bytes()))) : never;
 }
 
 } // namespace parley::core

@@ -108,7 +108,7 @@ void census::take_event(const row& x, bool is_letter) {
   auto time = static_cast<time_us>(named.number);
   if (is_letter)
     time = decode_stored_event(x.value.bytes()).value_or(stored_event{}).refused;
-  auto is_over = time + kept.count() <= io_.now.trusted();
+  auto is_over = time + kept.count() <= io_.now.earliest();
   if (is_over && !settings_->was_removed(named.webhook))
     io_.meters.add(&webhook_figures::lost);
   if (is_over || settings_->was_removed(named.webhook))

@@ -146,7 +146,7 @@ class Clusters(Case):
         self.target = "s3://chat/all"
         s3 = self.enterContext(s3_store())
         self.options = (*s3.options, "--backup-key", key_file(self.place))
-        clocks = (180, 0, 0, -120, 0) if LONG else (180, 0, 0)
+        clocks = (50, 0, 0, -40, 0) if LONG else (50, 0, 0)  # Beyond a minute they would not lead.
         programs = tuple(self.with_clock(x) if x else PARLEYD for x in clocks)
         with Cluster(*self.options, size=len(clocks), programs=programs) as old:
             wait_until_settled(old.nodes)

@@ -164,8 +164,26 @@ std::string zone_lines(const admin::cluster_status& x) {
   return result;
 }
 
+/// Returns nothing for a healthy cluster.
+std::string health_lines(const admin::cluster_status& x) {
+  std::string result;
+  for (auto& node : x.nodes) {
+    if (!node.health)
+      continue;
+    auto number = std::to_string(node.id.value);
+    if (!node.health->trouble.empty())
+      result += line("unfit", "node " + number + ": " + node.health->trouble);
+    for (auto other : node.health->broken_links)
+      if (node.id < other)
+        result += line("broken", "the link between nodes " + number + " and "
+                                   + std::to_string(other.value) + "; other nodes relay it");
+  }
+  return result;
+}
+
 std::string state_of(const admin::cluster_status::node& x) {
-  auto state = !x.linked ? "unreachable" : x.draining ? "draining" : "up";
+  auto is_out = x.health && !x.health->ready && !x.health->trouble.empty();
+  auto state = !x.linked ? "unreachable" : x.draining ? "draining" : is_out ? "not ready" : "up";
   return std::string{state} + (x.leaving ? ", leaving" : "");
 }
 
@@ -192,7 +210,7 @@ std::string cluster_lines(const admin::cluster_status& x) {
                                      : "epoch " + std::to_string(x.epoch) + ", "
                                          + count(x.replicas, "replicas of each group; as node ")
                                          + std::to_string(x.asked.value) + " sees it");
-  result += zone_lines(x);
+  result += zone_lines(x) + health_lines(x);
   if (auto nobody = admin::led_by_nobody(x); nobody != 0)
     result += line("nobody", "leads " + count(nobody, "groups:") + leaderless_groups(x));
   if (auto missing = admin::to_come(x); missing != 0)

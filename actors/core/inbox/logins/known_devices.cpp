@@ -138,7 +138,7 @@ time_us known_devices::expiry_of(const record::device& x) const {
 
 bool known_devices::has_expired(const record::device& x) const {
   auto at = expiry_of(x);
-  return at != 0 && state_.now.trusted() > at && !state_.is_online(x.id);
+  return at != 0 && state_.now.earliest() > at && !state_.is_online(x.id);
 }
 
 std::vector<device_id> known_devices::rivals_of(device_id id, wire::device_kind kind) const {

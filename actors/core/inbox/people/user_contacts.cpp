@@ -28,10 +28,10 @@ void user_contacts::load(const std::vector<row>& found) {
     if (auto x = record::decode<record::contact>(row.value.bytes()))
       book_->load(*std::move(x));
   known_ = true;
-  book_->expire(state_.now.trusted());
+  book_->expire(state_.now.earliest());
   expect_next();
   effect change;
-  book_->forget(state_.id, state_.now.trusted(), change);
+  book_->forget(state_.id, state_.now.earliest(), change);
   if (!change.empty())
     io_.write_droppable(std::move(change));
   for (auto& then : std::exchange(waiting_, {}))
@@ -64,7 +64,7 @@ void user_contacts::take(const contact_news& x, std::function<void(bool)> change
     auto who = book_->make_place_for(news.user, state_.now.trusted());
     who.push_back(news.user);
     effect change;
-    book_->forget(state_.id, state_.now.trusted(), change);
+    book_->forget(state_.id, state_.now.earliest(), change);
     if (erases)
       state_.mark_for_purge(change);
     write(std::move(change), std::move(who), confirm);
@@ -126,13 +126,13 @@ void user_contacts::forget_remarks(std::function<void()> then) {
 
 void user_contacts::tick() {
   if (state_.now.steady >= expire_at_)
-    write({}, book_->expire(state_.now.trusted()), [] {});
+    write({}, book_->expire(state_.now.earliest()), [] {});
 }
 
 void user_contacts::expect_next() {
   constexpr std::chrono::microseconds often = limits::wall_looked_at_every;
   auto end = book_->next_end();
-  std::chrono::microseconds due{end ? *end - state_.now.trusted() : 0};
+  std::chrono::microseconds due{end ? *end - state_.now.earliest() : 0};
   expire_at_ =
     end ? state_.now.steady + std::clamp(due, std::chrono::microseconds{0}, often) : never;
 }

@@ -81,14 +81,14 @@ void tenant_keeper::go_on() {
 /// deployment waits for its takeover, because a copy is the way to get a deleted tenant back.
 void tenant_keeper::delete_if_due() {
   auto is_due = [this] {
-    return own_->row && own_->row->delete_at != 0 && own_->row->delete_at <= state_.now.trusted();
+    return own_->row && own_->row->delete_at != 0 && own_->row->delete_at <= state_.now.earliest();
   };
   if (!is_due())
     return;
   own_->is_working = true;
   io_.learn_settings([this, is_due](ec code) {
     own_->is_working =
-      code == ec::none && is_due() && may_delete(state_.settings, state_.now.trusted());
+      code == ec::none && is_due() && may_delete(state_.settings, state_.now.earliest());
     if (!own_->is_working)
       return;
     enter(wire::tenant_state::deleting);

@@ -571,7 +571,7 @@ void import_requests::put_member(const wire::member_state& x) {
 // -- the end --------------------------------------------------------------------------------
 
 void import_requests::end_if_given_up() {
-  if (!room_.is_importing() || room_.now.trusted() < room_.conversation->import_until)
+  if (!room_.is_importing() || room_.now.earliest() < room_.conversation->import_until)
     return;
   end_messages();
   end(false);

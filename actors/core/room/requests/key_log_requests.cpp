@@ -235,7 +235,7 @@ void key_log_requests::trim() {
   constexpr std::chrono::microseconds kept = limits::key_log_for;
   auto& now = room_.conversation->sealing;
   if (room_.first() <= trimmed_for_ || now.oldest == 0 || now.oldest == now.epoch || log_.is_busy()
-      || room_.now.trusted() < static_cast<time_us>(now.oldest) + kept.count())
+      || room_.now.earliest() < static_cast<time_us>(now.oldest) + kept.count())
     return;
   trimmed_for_ = room_.first();
   reads_.look_up({{keys::key_log(room_.id, now.oldest - 1, now.epoch), 2}},

@@ -40,7 +40,7 @@ void retention_line::look() {
   if (looking_)
     return;
   if (room_.conversation
-      && is_to_delete(*room_.conversation, room_.rules.keep.dissolved, room_.now.trusted()))
+      && is_to_delete(*room_.conversation, room_.rules.keep.dissolved, room_.now.earliest()))
     return expire_before(room_.committed_head + 1);
   auto keep = keeps();
   if (!room_.conversation || !is_too_long(*room_.conversation, room_.committed_ordinal, keep))
@@ -61,11 +61,11 @@ void retention_line::look() {
 void retention_line::look_for_aged(seq_t from) {
   auto keep = keeps();
   auto oldest = room_.conversation ? oldest_of(*room_.conversation) : 0;
-  if (!is_over(oldest, keep, room_.now.trusted()))
+  if (!is_over(oldest, keep, room_.now.earliest()))
     return expire_before(from);
   looking_ = true;
   auto read = reader();
-  auto since = room_.now.trusted() - life_of(keep);
+  auto since = room_.now.earliest() - life_of(keep);
   find_time(read, room_.id, from, room_.committed_head, since, [this, read](seq_t found) {
     read({{keys::messages(room_.id, found, found)}}, [this, found](const rows& at) {
       looking_ = false;
@@ -115,7 +115,7 @@ void retention_line::expect_next() {
   auto ages = keep.seconds != 0 && oldest_of(*room_.conversation) != nothing_left;
   if (ages && look_at_ == never) {
     std::chrono::microseconds due{oldest_of(*room_.conversation) + life_of(keep)
-                                  - room_.now.trusted()};
+                                  - room_.now.earliest()};
     look_at_ = room_.now.steady + std::clamp(due, soon, often);
   }
 }

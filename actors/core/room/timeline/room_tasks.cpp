@@ -9,15 +9,14 @@ namespace parley::core {
 
 void room_tasks::plan(std::chrono::microseconds not_before) {
   planned_for_ = room_.timer();
-  look_at_ =
-    planned_for_ == 0 ? never : std::max(not_before, room_.now.look_at_timer(planned_for_));
+  look_at_ = planned_for_ == 0 ? never : std::max(not_before, room_.now.look_at_task(planned_for_));
 }
 
 /// An append that a full disk refuses would end the room, which could still answer reads.
 bool room_tasks::look() {
   if (is_due_ || room_.now.steady < look_at_)
     return false;
-  is_due_ = room_.timer() != 0 && room_.timer() <= room_.now.trusted() && !room_.rules.writes_fail;
+  is_due_ = room_.timer() != 0 && room_.timer() <= room_.now.earliest() && !room_.rules.writes_fail;
   if (is_due_)
     look_at_ = never;
   else
@@ -26,7 +25,7 @@ bool room_tasks::look() {
 }
 
 bool room_tasks::step() {
-  auto is_only_note = !found_ && log_.has_only_note() && room_.timer() <= room_.now.trusted();
+  auto is_only_note = !found_ && log_.has_only_note() && room_.timer() <= room_.now.earliest();
   if (is_only_note) {
     found_.emplace();
     due_ = {{room_.timer(), 0, {record::task_kind::note}}};
@@ -35,7 +34,7 @@ bool room_tasks::step() {
     if (!reads_.hold_up() && log_.is_settled())
       reads_.load({log_.timers().next_tasks()}, [this](const rows& found) {
         found_ = found.results[0];
-        due_ = timer_rows::due_among(*found_, room_.now.trusted());
+        due_ = timer_rows::due_among(*found_, room_.now.earliest());
       });
     return false;
   }

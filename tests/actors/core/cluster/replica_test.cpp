@@ -42,7 +42,10 @@ struct nodes {
     std::unique_ptr<replica> core;
     raft::role role;
     bool dead = false;
+    bool hangs = false; ///< Its disk does.
+    bool may_lead = true;
     size_t answers = 0;                ///< To writers, and of fences.
+    size_t acknowledged = 0;           ///< Those that report a commit.
     std::map<load_ticket, bool> loads; ///< Whether each was readable.
   };
 
@@ -87,6 +90,7 @@ struct nodes {
     auto& host = hosts[id];
     x.turns = host.turns;
     x.backlog = host.backlog;
+    x.may_lead = [&host] { return host.may_lead; };
     host.core = std::make_unique<replica>(x, host.disk);
     host.core->assign(map);
   }
@@ -115,6 +119,8 @@ struct nodes {
     host.core->check_invariants();
     after_each_step();
     host.answers += out.answers.size() + out.fenced.size();
+    for (auto& [writer, answer] : out.answers)
+      host.acknowledged += answer.code == ec::none;
     for (auto ticket : out.readable)
       host.loads[ticket] = true;
     for (auto ticket : out.refused)
@@ -125,6 +131,8 @@ struct nodes {
       host.copies += x.what == copy_news::kind::begun;
     for (auto& x : out.messages)
       messages.push_back({id, x.first, std::move(x.second)});
+    if (host.hangs)
+      return;
     for (auto& x : out.appends) {
       (void)host.disk.write({&x.what, 1}, store::space::free);
       replica_actions next;
@@ -497,6 +505,38 @@ BOOST_AUTO_TEST_CASE(an_unfit_leader_hands_over_and_gets_the_group_back_when_it_
   x.is_unfit(shall_lead, false);
   x.run(std::chrono::seconds{60});
   BOOST_TEST((x.leader() == shall_lead));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_leader_whose_disk_hangs_resigns_and_acknowledges_nothing, three) {
+  auto hung = leader();
+  hosts[hung].hangs = true;
+  write();
+  is_unfit(hung);
+  run(std::chrono::seconds{2});
+  BOOST_TEST((leader() && leader() != hung));
+  BOOST_TEST(rows_at(leader()) == rows); // The followers had the entry.
+  BOOST_TEST(hosts[hung].acknowledged == 0u);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_node_whose_disk_hangs_grants_no_vote, three) {
+  auto dead = leader();
+  hosts[dead].dead = true;
+  hosts[{dead.value % 3 + 1}].hangs = true;
+  run(std::chrono::seconds{20});
+  for (auto& [id, host] : hosts)
+    BOOST_TEST((host.dead || !host.core->group()->is_elected()));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_node_that_may_not_lead_starts_no_rooms_until_it_may, three) {
+  hosts[leader()].dead = true;
+  for (auto& [id, host] : hosts)
+    host.may_lead = false;
+  run(std::chrono::seconds{20});
+  BOOST_TEST(!leader());
+  for (auto& [id, host] : hosts)
+    host.may_lead = true;
+  run(step);
+  BOOST_TEST(!!leader());
 }
 
 BOOST_AUTO_TEST_CASE(among_unfit_nodes_the_leader_stays_until_it_drains) {

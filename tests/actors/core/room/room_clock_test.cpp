@@ -152,6 +152,19 @@ BOOST_AUTO_TEST_CASE(a_clock_that_is_set_for_good_is_heeded_soon_in_a_room_that_
   BOOST_TEST(history("bob").size() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(retention_waits_while_the_clocks_of_a_cluster_disagree) {
+  keep({static_cast<uint64_t>((30 * day).count() / 1'000'000), 0});
+  write("ada", "words");
+  set(60 * day);
+  now.postponed = (60 * day).count();
+  wake();
+  BOOST_TEST(history("bob").size() == 2u);
+  now.postponed = 0;
+  pass(limits::wall_looked_at_every);
+  tick();
+  BOOST_TEST(history("bob").empty());
+}
+
 BOOST_AUTO_TEST_CASE(a_room_does_not_look_more_often_because_the_clock_was_set) {
   keep({60, 0});
   step(room_event{subscribe{user_of("ada"), 1, 1}}); // So it stays awake.

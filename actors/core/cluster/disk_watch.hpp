@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-namespace parley {
+namespace parley::core {
 
 /// A node's observations of its disk in one second.
 struct disk_look {
@@ -29,4 +29,4 @@ private:
   unsigned faulty_for_ = 0; ///< Seconds for which it still counts as faulty.
 };
 
-} // namespace parley
+} // namespace parley::core

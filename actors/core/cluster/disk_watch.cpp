@@ -1,10 +1,10 @@
-#include "node/disk_watch.hpp"
+#include "actors/core/cluster/disk_watch.hpp"
 
 #include "schema/limits/disk.hpp"
 
 #include <utility>
 
-namespace parley {
+namespace parley::core {
 
 std::string disk_watch::look(const disk_look& x) {
   slow_for_ -= slow_for_ != 0;
@@ -22,4 +22,4 @@ std::string disk_watch::look(const disk_look& x) {
   return slow_for_ != 0 ? "the disk is very slow" : "";
 }
 
-} // namespace parley
+} // namespace parley::core

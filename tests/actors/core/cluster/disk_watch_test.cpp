@@ -1,4 +1,4 @@
-#include "node/disk_watch.hpp"
+#include "actors/core/cluster/disk_watch.hpp"
 
 #include "schema/limits/disk.hpp"
 
@@ -7,6 +7,7 @@
 BOOST_AUTO_TEST_SUITE(disk_watch_test)
 
 using namespace parley;
+using namespace parley::core;
 using namespace std::chrono_literals;
 
 namespace {
