@@ -40,7 +40,7 @@ void cluster_world::carry(node_id from, node_id to, uint64_t connection, const f
   if (connection == 0 || x.number != connection)
     return;
   x.on_their_way.push_back(bytes);
-  auto delay = chance(0.01) ? dice(10'000, 150'000) : dice(100, 3000);
+  auto delay = stalls(0.01) ? dice(10'000, 150'000) : dice(100, 3000);
   x.last_arrival = std::max(x.last_arrival, now.steady + microseconds{delay});
   at(x.last_arrival - now.steady, [this, from, to, connection] { arrive(from, to, connection); });
 }
@@ -59,7 +59,7 @@ void cluster_world::arrive(node_id from, node_id to, uint64_t number) {
   auto bytes = std::move(x.on_their_way.front());
   x.on_their_way.pop_front();
   if (node(to).up() && node(to).life == x.life)
-    node(to).hear(from, bytes);
+    node(to).hear(bytes);
 }
 
 void cluster_world::refuse(node_id by, node_id who, const peer_refusal& why) {
@@ -88,7 +88,7 @@ void cluster_world::reset_connections() {
 }
 
 void cluster_world::let_something_break() {
-  if (quiet_)
+  if (quiet_ || faults_stay_)
     return;
   at(microseconds{dice(20'000, 700'000)}, [this] { let_something_break(); });
   auto one = nodes_[dice(0, nodes_.size() - 1)]->id;

@@ -44,6 +44,7 @@ void cluster_node::start() {
     std::make_shared<const cluster_map>(*decode_cluster_map(*read_row(disk_, keys::known_map())));
   if (map->was_removed(id))
     return end("its disk says that it was removed");
+  health_ = std::make_unique<health_state>(id, *map, world_.now.steady);
   for (auto& x : map->nodes)
     meet(x);
   keeper_ = own(map_keeper{});
@@ -72,6 +73,7 @@ void cluster_node::start() {
     options.writer = {++writers_};
     options.life = life;
     options.turns = turns;
+    options.may_lead = [this] { return health_->verdict.may_lead(); };
     options.seed = world_.dice(1, UINT32_MAX);
     options.copy_page_bytes = world_.setting.copy_page_bytes;
     groups_[of].core = std::make_unique<core::replica>(std::move(options), disk_);
@@ -84,6 +86,7 @@ void cluster_node::start() {
     begin_group(of);
   }
   begin_group(map_group);
+  judge_health();
   if (files_)
     start_files();
   run(microseconds{world_.dice(1, 50'000)}, [this] { tick(); });
@@ -151,6 +154,10 @@ bool cluster_node::leads(group_id x) const {
   return up_ && at != groups_.end() && at->second.core->role().kind == raft::role_kind::leader;
 }
 
+uint64_t cluster_node::term_led(group_id x) const {
+  return leads(x) ? groups_.at(x).core->role().term : 0;
+}
+
 std::optional<raft::configuration> cluster_node::servers_of(group_id x) const {
   if (!leads(x))
     return std::nullopt;
@@ -203,6 +210,7 @@ void cluster_node::hand(name from, name to, std::function<void()> what) {
 void cluster_node::tick() {
   run(beat + microseconds{world_.dice(0, 2000)}, [this] { tick(); });
   look_after_links();
+  look_after_health();
   look_after_map();
   if (!up_)
     return;

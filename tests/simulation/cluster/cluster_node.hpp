@@ -1,8 +1,12 @@
 #pragma once
 
+#include "actors/core/base/clock_watch.hpp"
+#include "actors/core/cluster/cluster_health.hpp"
 #include "actors/core/cluster/controller.hpp"
+#include "actors/core/cluster/disk_watch.hpp"
 #include "actors/core/cluster/fetcher.hpp"
 #include "actors/core/cluster/link.hpp"
+#include "actors/core/cluster/readiness.hpp"
 #include "actors/core/cluster/replica.hpp"
 #include "tests/simulation/cluster/cluster_world.hpp"
 #include "tests/simulation/cluster/simulated_disk.hpp"
@@ -34,6 +38,22 @@ public:
   void crash();
   void pause(microseconds for_time);
   void fill_disk(microseconds for_time);
+
+  /// Each sync takes this long from now on, also one that is running. 0: the disk is well.
+  void slow_disk(microseconds sync_time) noexcept {
+    sync_time_ = sync_time;
+  }
+
+  /// Sets the wall clock so far ahead of the right time.
+  void skew_clock(microseconds by) noexcept {
+    skew_ = by;
+  }
+
+  /// What /readyz says.
+  bool is_ready();
+
+  /// The term in which it leads the group; 0 if it does not.
+  uint64_t term_led(group_id x) const;
 
   /// Time was skipped.
   void look_at_clock();
@@ -67,7 +87,7 @@ public:
   session_id connect(server::receiver receive);
   void close(session_id session);
   void submit(session_id session, const frame& bytes);
-  void hear(node_id from, const frame& bytes);
+  void hear(const frame& bytes);
   void refused(node_id by, const peer_refusal& x);
 
   /// What an operator wants; nothing comes of it where the map is not led.
@@ -131,9 +151,7 @@ public:
     return {++writers_};
   }
 
-  moment time() const noexcept {
-    return {world_.now.wall + world_.skipped.count(), world_.now.steady + world_.skipped};
-  }
+  moment time() const;
 
 private:
   using shard = simulated_shard<cluster_node>;
@@ -169,7 +187,26 @@ private:
     uint64_t disk = 0;       ///< As the map says.
     uint64_t connection = 0; ///< 0: none.
     bool flushing = false;
-    bool reported_open = false;
+    core::link_state reported{};
+  };
+
+  /// What a process knows about its own health and that of its cluster.
+  struct health_state {
+    health_state(node_id self, const cluster_map& map, microseconds now)
+        : view(self, map, now), started_at(now), look_at(now) {
+      // nop
+    }
+
+    core::cluster_health view;
+    core::health_verdict verdict;
+    core::readiness readiness;
+    core::disk_watch disk;
+    core::clock_watch clock;
+    bool has_disk_trouble = false;
+    std::set<node_id> unfit;
+    microseconds longest_write{};
+    microseconds started_at;
+    microseconds look_at;
   };
 
   static constexpr uint64_t cluster_id = 7;
@@ -235,6 +272,19 @@ private:
   void flush(node_id to, bool confirm);
   void report(node_id to);
   void look_after_links();
+  void choose_route(node_id to, peer& x);
+  void pass_on(node_id to, const frame& bytes);
+
+  // Health.
+  time_us wall() const noexcept {
+    return world_.now.wall + skew_.count();
+  }
+
+  void look_after_health();
+  void judge_health();
+  void tell_own_info();
+  void hear_info(node_id from, const node_message& x);
+  void note_fitness(node_id of, bool unfit);
 
   writer_id own(owner x);
 
@@ -245,6 +295,9 @@ private:
   microseconds paused_until_{};
   std::deque<std::function<void()>> delayed_; ///< By a pause.
   microseconds full_until_{};
+  microseconds sync_time_{};
+  microseconds skew_{};
+  std::unique_ptr<health_state> health_;
 
   std::unordered_map<std::pair<name, name>, microseconds, hash_of_names> last_;
   std::map<shard_id, shard> shards_;
@@ -264,6 +317,7 @@ private:
   std::map<group_id, uint64_t> purged_before_;
   scene::on_purge finish_purge_;
   bool writing_ = false;
+  microseconds write_began_at_{};
   bool refused_ = false; ///< The disk has refused a write: that may end the node.
   uint64_t writers_ = 0;
   uint64_t sessions_made_ = 0;

@@ -40,9 +40,36 @@ void cluster_node::flush(node_id to, bool confirm) {
   if (at == peers_.end())
     return;
   at->second.flushing = false;
-  for (auto& bytes : at->second.link.take(world_.now.steady, confirm))
-    world_.carry(id, to, at->second.connection, bytes);
+  auto& link = at->second.link;
+  for (auto& bytes : link.take(world_.now.steady, confirm))
+    if (link.via().empty())
+      world_.carry(id, to, at->second.connection, bytes);
+    else
+      hand({'P', to.value, 0}, {'P', link.via().front().value, 0},
+           [this, first = link.via().front(), bytes] { pass_on(first, bytes); });
   report(to);
+}
+
+void cluster_node::pass_on(node_id to, const frame& bytes) {
+  if (auto at = peers_.find(to); at != peers_.end() && at->second.reported.direct)
+    world_.carry(id, to, at->second.connection, bytes);
+}
+
+void cluster_node::choose_route(node_id to, peer& x) {
+  auto before = x.link.via();
+  if (!world_.setting.mutations.never_relay)
+    x.link.choose_route(health_->view.detour(to, before), world_.now.steady);
+  if (auto probe = x.link.probe(world_.now.steady))
+    world_.carry(id, to, x.connection, *probe);
+  if (x.link.via() == before)
+    return;
+  ++world_.counts.of["routes of " + std::to_string(x.link.via().size()) + " relays"];
+  world_.note(id, [&] {
+    auto words = "routes to " + std::to_string(to.value) + " via";
+    for (auto node : x.link.via())
+      words += " " + std::to_string(node.value);
+    return words;
+  });
 }
 
 void cluster_node::report(node_id to) {
@@ -52,11 +79,14 @@ void cluster_node::report(node_id to) {
   auto& at = found->second;
   if (at.link.renewed())
     relinked(to);
-  auto open = at.link.open(world_.now.steady);
-  if (open != at.reported_open)
+  auto state = at.link.state(world_.now.steady);
+  if (state == at.reported)
+    return;
+  health_->view.set_link(to, state);
+  hand({'P', to.value, 0}, {'C', 0, 0}, [this] { tell_own_info(); });
+  if (auto open = state.open; open != std::exchange(at.reported, state).open) {
     world_.note(
       id, [&] { return "link to " + std::to_string(to.value) + (open ? " opens" : " closes"); });
-  if (open != std::exchange(at.reported_open, open)) {
     for (auto& [of, x] : groups_)
       hand({'P', to.value, 0}, {'L', of.value, 0}, [this, of = of, to, open] {
         core::replica_actions out;
@@ -79,13 +109,17 @@ void cluster_node::look_after_links() {
       x.connection = found;
       x.link.connected(world_.now.steady);
     }
+    choose_route(to, x);
   }
 }
 
-void cluster_node::hear(node_id from, const frame& bytes) {
-  run(0us, [this, from, bytes] {
+void cluster_node::hear(const frame& bytes) {
+  run(0us, [this, bytes] {
     auto decoded = decode_peer_frame(bytes.bytes());
+    auto from = decoded->from;
     auto known = peers_.find(from);
+    if (auto next = core::next_hop(*decoded, id))
+      return known == peers_.end() ? void() : pass_on(*next, bytes);
     core::known_sender sender{known != peers_.end(), map().was_removed(from),
                               known == peers_.end() ? 0 : known->second.disk};
     if (auto refusal = core::refusal_of(*decoded, cluster_id, id, record::format_version, sender)) {
@@ -93,7 +127,7 @@ void cluster_node::hear(node_id from, const frame& bytes) {
       world_.note(id, [&] { return "refuses a frame: " + refusal->text; });
       for (auto& message : core::maps_of_stranger(*decoded, cluster_id, id, sender))
         hand({'P', from.value, 0}, {'C', 0, 0}, [this, from, message] { take(from, message); });
-      return world_.refuse(id, from, *refusal);
+      return decoded->via.empty() ? world_.refuse(id, from, *refusal) : void();
     }
     auto disk = decoded->disk;
     auto came = known->second.link.hear(*std::move(decoded), world_.now.steady);
@@ -118,6 +152,8 @@ void cluster_node::hear(node_id from, const frame& bytes) {
             fetcher_->add(*std::move(found), out);
           carry_out(std::move(out));
         });
+      else if (message.kind == node_message_kind::info)
+        hand(self, {'C', 0, 0}, [this, from, message] { hear_info(from, message); });
       else if (message.kind == node_message_kind::file)
         files_->hear(self, from, message);
       else if (message.kind == node_message_kind::read_request)
@@ -221,6 +257,7 @@ void cluster_node::carry_out(core::controller_actions&& out) {
                     [this](load& y) { take(y.group, std::move(y), own(map_keeper{})); });
   if (out.adopted) {
     world_.note(id, [&] { return "has map " + std::to_string(out.adopted->epoch); });
+    health_->view.assign(*out.adopted);
     for (auto& x : out.adopted->nodes)
       meet(x);
     for (auto& [of, x] : groups_)

@@ -193,13 +193,18 @@ void cluster_node::carry_out(group_id of, core::replica_actions&& out) {
 void cluster_node::write_soon() {
   if (std::exchange(writing_, true))
     return;
-  auto slow = world_.chance(0.03);
+  write_began_at_ = world_.now.steady;
+  auto slow = world_.stalls(0.03);
   run(microseconds{slow ? world_.dice(10'000, 150'000) : world_.dice(100, 3000)},
       [this] { write_batch(); });
 }
 
 /// One batch, one sync, as the journal does.
 void cluster_node::write_batch() {
+  auto took = world_.now.steady - write_began_at_;
+  if (took < sync_time_)
+    return run(std::chrono::milliseconds{50}, [this] { write_batch(); });
+  health_->longest_write = std::max(health_->longest_write, took);
   std::map<std::pair<group_id, writer_id>, uint64_t> upto;
   for (auto& x : journal_)
     upto[{x.group, x.writer}] = x.number;

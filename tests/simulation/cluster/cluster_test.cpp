@@ -42,6 +42,11 @@ const cluster_setting troubled{.troubled = true,
                                .snapshot_threshold = 30,
                                .snapshot_trailing = 20};
 
+/// The faults of a minority stay. With more nodes than replicas, a shard may lose its majority.
+const cluster_setting lasting_of_three{.lasting_faults = true, .life_ms = 2'000};
+const cluster_setting lasting_of_five{
+  .nodes = 5, .replicas = 3, .lasting_faults = true, .life_ms = 2'000};
+
 /// Empty also if an assertion fails first, because the checker must find the fault by itself.
 std::string live_with_fault(uint64_t seed, const cluster_setting& mutated) {
   auto usual = set_assertion_handler([](const failed_assertion& x) { throw x; });
@@ -132,6 +137,26 @@ BOOST_AUTO_TEST_CASE(people_are_safe_under_changing_leaders) {
 
 BOOST_AUTO_TEST_CASE(messages_grow_under_changing_leaders) {
   live_many({.growing = true}, 60);
+}
+
+BOOST_AUTO_TEST_CASE(three_nodes_answer_while_faults_last) {
+  live_many(lasting_of_three, 40);
+}
+
+BOOST_AUTO_TEST_CASE(five_nodes_answer_while_faults_last) {
+  live_many(lasting_of_five, 40);
+}
+
+BOOST_AUTO_TEST_CASE(a_link_that_is_not_relayed_is_noticed) {
+  must_bite(&cluster_mutations::never_relay, lasting_of_three);
+}
+
+BOOST_AUTO_TEST_CASE(a_leader_with_a_hung_disk_is_noticed) {
+  must_bite(&cluster_mutations::ignore_disk, lasting_of_three);
+}
+
+BOOST_AUTO_TEST_CASE(a_leader_with_a_wrong_clock_is_noticed) {
+  must_bite(&cluster_mutations::trust_own_clock, lasting_of_three);
 }
 
 BOOST_AUTO_TEST_CASE(a_log_that_keeps_what_was_erased_is_noticed) {

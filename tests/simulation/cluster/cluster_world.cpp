@@ -73,7 +73,7 @@ std::string in_words(const cluster_counts& x) {
 // -- a way in -------------------------------------------------------------------------------
 
 session_id entrance::connect(receiver receive) {
-  auto& to = world_.any_node(next_++);
+  auto& to = only_node ? world_.node(only_node) : world_.any_node(next_++);
   return to.up() ? to.connect(std::move(receive)) : session_id{};
 }
 
@@ -102,7 +102,9 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
   now.steady = std::chrono::hours{1};
   rules.notices = setting.troubled;
   rules.format = setting.format;
-  if (setting.comers != 0)
+  if (setting.lasting_faults)
+    rules.keep.seconds = 30 * 86'400;
+  if (setting.comers != 0 || setting.replicas != 0)
     first_number_ = dice(1, 50);
   uint64_t device_number = 0;
   for (unsigned i = 0; i < users; ++i) {
@@ -110,14 +112,8 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
     account.visibility = wire::visibility::everyone; // The judge compares receipts.
     if (setting.troubled)
       trouble::make_new(account);
-    for (unsigned n = i == 0 ? devices_of_first : 1; n != 0; --n) {
-      device_id id{++device_number};
-      auto token = "token" + std::to_string(id.value);
-      account.devices.push_back({id, hash_token(token), now.wall, true});
-      auto way = std::make_unique<entrance>(*this, static_cast<unsigned>(dice(0, 10)));
-      auto who = std::make_unique<device>(*way, judge_, names()[i], id, token);
-      clients_.push_back({std::move(way), std::move(who)});
-    }
+    for (unsigned n = i == 0 ? devices_of_first : 1; n != 0; --n)
+      clients_.push_back(add_client(account, {++device_number}, judge_));
     accounts_.emplace_back().put(keys::account(user_of(names()[i])), record::encode(account));
   }
   std::vector<device*> everybody;
@@ -130,16 +126,29 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
     add_snoop();
   if (setting.growing)
     growth_.emplace(*clients_.front().way, judge_, everybody, seed);
+  if (setting.lasting_faults)
+    add_probes();
   std::vector<parley::cluster_node> founders;
   for (unsigned i = 0; i < setting.nodes; ++i)
     founders.push_back(in_map({first_number_ + i}));
-  auto replicas = setting.comers == 0 ? setting.nodes : 3;
+  auto replicas = setting.replicas != 0 ? setting.replicas
+                  : setting.comers == 0 ? setting.nodes
+                                        : 3;
   auto map = core::found(founders, static_cast<uint8_t>(replicas));
   for (auto& x : founders)
     nodes_.push_back(std::make_unique<cluster_node>(*this, x.id, map));
 }
 
 cluster_world::~cluster_world() = default;
+
+cluster_world::client cluster_world::add_client(record::account& account, device_id id,
+                                                checker::checker& judge) {
+  auto token = "token" + std::to_string(id.value);
+  account.devices.push_back({id, hash_token(token), now.wall, true});
+  auto way = std::make_unique<entrance>(*this, static_cast<unsigned>(dice(0, 10)));
+  auto who = std::make_unique<device>(*way, judge, account.name, id, token);
+  return {std::move(way), std::move(who)};
+}
 
 void cluster_world::add_snoop() {
   static const auto cast = snoop::cast_in(shards_in_use, {names()[0], names()[1]});
@@ -191,7 +200,8 @@ void cluster_world::run_until(microseconds end, const std::function<bool()>& don
 void cluster_world::let_clients_act() {
   if (quiet_)
     return;
-  at(microseconds{dice(2'000, chance(0.1) ? 300'000 : 60'000)}, [this] { let_clients_act(); });
+  at(microseconds{dice(2'000, faults_stay_ || chance(0.1) ? 300'000 : 60'000)},
+     [this] { let_clients_act(); });
   auto& one = *clients_[dice(0, clients_.size() - 1)].who;
   auto of_user = std::find(names().begin(), names().end(), one.user()) - names().begin();
   auto other = names()[(static_cast<uint64_t>(of_user) + dice(1, users - 1)) % users];
@@ -351,20 +361,23 @@ void cluster_world::let_operator_act() {
 // -- clients --------------------------------------------------------------------------------------
 
 /// Who is not logged in after a while tries the next node.
+void cluster_world::keep_connected(client& x) {
+  if (x.who->online()) {
+    x.waits_since = now.steady;
+  } else if (!x.who->connected()) {
+    x.waits_since = now.steady;
+    if (chance(0.4))
+      x.who->connect();
+  } else if (now.steady >= x.waits_since + 4s) {
+    x.who->disconnect();
+  }
+  x.who->look_after();
+}
+
 void cluster_world::look_after_clients() {
   at(50ms, [this] { look_after_clients(); });
-  for (auto& x : clients_) {
-    if (x.who->online()) {
-      x.waits_since = now.steady;
-    } else if (!x.who->connected()) {
-      x.waits_since = now.steady;
-      if (chance(0.4))
-        x.who->connect();
-    } else if (now.steady >= x.waits_since + 4s) {
-      x.who->disconnect();
-    }
-    x.who->look_after();
-  }
+  for (auto& x : clients_)
+    keep_connected(x);
   if (trouble_)
     trouble_->look_after();
   if (snoop_)
@@ -400,6 +413,8 @@ std::string cluster_world::live() {
   for (auto& x : nodes_)
     x->start();
   begin_accounts();
+  if (setting.lasting_faults)
+    warm_up_probes();
   at(1ms, [this] { look_after_clients(); });
   at(300ms, [this] { let_clients_act(); });
   at(500ms, [this] { let_something_break(); });
@@ -409,7 +424,8 @@ std::string cluster_world::live() {
     at(700ms, [this] { let_operator_act(); });
   try {
     run_until(now.steady + std::chrono::milliseconds{setting.life_ms}, [] { return false; });
-    return judge();
+    auto why = setting.lasting_faults ? live_with_lasting_faults() : "";
+    return why.empty() ? judge() : why;
   } catch (const cluster_violation& x) {
     return x.what();
   }

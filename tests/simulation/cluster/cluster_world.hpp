@@ -36,12 +36,17 @@ struct cluster_mutations {
   bool drop_notes = false;          ///< The notes of resting conversations reach no disk.
   bool never_show_sessions = false; ///< Sessions say nothing when in doubt.
   bool keep_erased_log = false;     ///< A node says `erased` and has not cut its logs.
+  bool never_relay = false;         ///< A broken link stays broken.
+  bool ignore_disk = false;         ///< A leader keeps its groups on a disk that hangs.
+  bool trust_own_clock = false;     ///< A node ignores the clocks of the others.
 };
 
 /// What a cluster is made of, and what may go wrong in it.
 struct cluster_setting {
   unsigned nodes = 3;
-  unsigned comers = 0; ///< Nodes that may join or replace others; then some also leave.
+  unsigned comers = 0;         ///< Nodes that may join or replace others; then some also leave.
+  unsigned replicas = 0;       ///< 0: three if nodes may come, and otherwise one on each node.
+  bool lasting_faults = false; ///< With the second phase of cluster_liveness.cpp.
   bool full_disks = false;
   bool real_disks = false; ///< With the log and RocksDB. Then a seed is not always the same life.
   bool troubled = false;   ///< With all that trouble.hpp and snoop.hpp do and judge.
@@ -91,6 +96,9 @@ public:
   void submit(session_id session, const frame& bytes) override;
   microseconds now() const override;
 
+  /// New connections go to this node. 0: to any.
+  node_id only_node;
+
 private:
   class cluster_world& world_;
   unsigned next_;
@@ -105,7 +113,8 @@ private:
 ///     other nodes <--cables--> link <-------+
 ///
 /// Everything that runs in a process runs here, save the actors, which carry.
-/// Judged are the clients' histories, and after everything has healed the rows.
+/// Judged are the clients' histories, whether nodes answer while faults last, and after everything
+/// has healed the rows.
 class cluster_world final : scene {
 public:
   cluster_world(uint64_t seed, const cluster_setting& setting);
@@ -126,6 +135,13 @@ public:
   void at(microseconds when, std::function<void()> what);
   uint64_t dice(uint64_t low, uint64_t high);
   bool chance(double share);
+
+  /// Whether a frame or a sync takes most of an election timeout. Healthy links and disks never do
+  /// beside lasting faults.
+  bool stalls(double share) {
+    return !faults_stay_ && chance(share);
+  }
+
   cluster_node& node(node_id x);
 
   /// A number for each connection of `from` to `to`; 0 if there is none.
@@ -180,6 +196,21 @@ private:
   void let_pass(microseconds time);
   void skip(microseconds time);
 
+  // Faults that stay: cluster_liveness.cpp.
+  void add_probes();
+  void warm_up_probes();
+  std::string live_with_lasting_faults();
+  std::set<node_id> choose_majority();
+  std::vector<shard_id> shards_of(const std::set<node_id>& majority) const;
+  void break_for_good(node_id x, bool may_skew_clock);
+  void let_probes_write();
+  std::string judge_liveness(const std::vector<shard_id>& live);
+  std::string probe(size_t user, node_id at, node_id partner_at, const std::vector<shard_id>& live);
+  bool log_in(client& x, node_id at);
+  bool waits_for(const std::function<bool()>& done);
+
+  client add_client(record::account& account, device_id id, checker::checker& judge);
+  void keep_connected(client& x);
   cable cable_of(node_id from, node_id to) const;
   void arrive(node_id from, node_id to, uint64_t number);
   void reset_connections();
@@ -210,6 +241,8 @@ private:
   std::mt19937_64 dice_;
   agenda<microseconds> agenda_;
   bool quiet_ = false;
+  bool faults_stay_ = false;
+  bool probes_write_ = false;
   std::map<std::pair<node_id, node_id>, cable> cables_;
   std::map<std::pair<node_id, node_id>, connection_state> connections_;
   uint64_t connections_made_ = 0;
@@ -221,6 +254,8 @@ private:
   checker::checker judge_;
   std::vector<client> clients_;
   std::vector<client> departed_; ///< Their account is closed.
+  checker::checker judge_of_probes_;
+  std::vector<client> probes_; ///< Two users of each shard, with a chat in each shard.
   uint64_t texts_ = 0;
   std::optional<trouble> trouble_;
   entrance way_of_snoop_{*this, 0};
