@@ -18,6 +18,10 @@ tests:
       - {series: 'parley_connections_max{instance="a"}', values: '100x200'}
       - {series: 'parley_certificate_expires_timestamp_seconds{instance="a", of="clients"}', values: '864000x200'}
       - {series: 'parley_groups_without_leader{instance="a"}', values: '0 2x200'}
+      - {series: 'parley_elections_total{instance="a"}', values: '0+60x200'}
+      - {series: 'parley_replica_lag_entries{instance="a"}', values: '0 5000x200'}
+      - {series: 'parley_links_broken{instance="a"}', values: '0 1x200'}
+      - {series: 'parley_clock_skew_seconds{instance="a"}', values: '0 -90x200'}
       - {series: 'parley_files_missing{instance="a"}', values: '0 900x200'}
       - {series: 'parley_files_lost{instance="a"}', values: '0 1x200'}
       - {series: 'parley_build_info{instance="a", version="1"}', values: '1x200'}
@@ -56,6 +60,10 @@ tests:
           - {labels: '{alertname="ParleyFewFilesLeft"}', value: 1}
           - {labels: '{alertname="ParleyCertificateEnds"}', value: 1}
           - {labels: '{alertname="ParleyWithoutLeader"}', value: 1}
+          - {labels: '{alertname="ParleyElectionsFrequent"}', value: 1}
+          - {labels: '{alertname="ParleyReplicaLags"}', value: 1}
+          - {labels: '{alertname="ParleyLinkBroken"}', value: 1}
+          - {labels: '{alertname="ParleyClockSkew"}', value: 1}
           - {labels: '{alertname="ParleyFilesMissing"}', value: 1}
           - {labels: '{alertname="ParleyFilesLost"}', value: 1}
           - {labels: '{alertname="ParleyBackupOld"}', value: 1}

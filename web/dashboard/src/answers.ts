@@ -31,6 +31,8 @@ export interface ClusterNode {
   leads: number;
   holds: number;
   shall_hold: number;
+  /** A node that is unreachable or older has none. */
+  health?: { ready: boolean; trouble: string; broken_links: number[] };
 }
 
 export interface Group {

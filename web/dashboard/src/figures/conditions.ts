@@ -43,6 +43,10 @@ export const isZero = (metric: string): Condition =>
 export const above = (metric: string, limit: number): Condition =>
   ({ expr: `parley_${metric} > ${limit}`, holds: seen => gauge(seen, metric) > limit });
 
+/** The metric may be negative. */
+export const fartherThan = (metric: string, limit: number): Condition =>
+  ({ expr: `abs(parley_${metric}) > ${limit}`, holds: seen => Math.abs(gauge(seen, metric)) > limit });
+
 /** These two metrics have their whole names. Other programs have those of a process too, so the job is named. */
 export function shareAbove(used: string, most: string, share: number): Condition {
   const own = (name: string) => name.startsWith("parley_") ? name : `${name}{job="parley"}`;

@@ -3,8 +3,8 @@
 
 import { duration, secondUs } from "../format.js";
 import {
-  above, comesWithin, diskFullWithin, either, grows, growsFaster, inFuture, isZero, overdue, rateAbove, shareAbove,
-  slowerThan, type Condition, type Counter, type Seen,
+  above, comesWithin, diskFullWithin, either, fartherThan, grows, growsFaster, inFuture, isZero, overdue, rateAbove,
+  shareAbove, slowerThan, type Condition, type Counter, type Seen,
 } from "./conditions.js";
 import { timeUntilFull, total } from "./samples.js";
 
@@ -166,9 +166,9 @@ export const rules: Record<string, Rule> = {
   },
   ParleyUnfitToLead: {
     when: above("unfit_to_lead", 0), for: "5m", severity: "ticket",
-    summary: "{{ $labels.instance }} leaves leading to other nodes, because of its disk or its options",
+    summary: "{{ $labels.instance }} leaves leading to other nodes, because of its disk, its clock or its options",
     text: "leading is left to other nodes",
-    advice: "`parleyctl status` says why. Free space, replace the disk, or correct the option.",
+    advice: "`parleyctl status` says why. Free space, replace the disk, or correct the clock or the option.",
     page: "cluster.md#when-something-is-wrong",
   },
   ParleyCertificateEnds: {
@@ -185,6 +185,35 @@ export const rules: Record<string, Rule> = {
     text: "some shards have no leader",
     advice: "`parleyctl cluster status` names the shards and the missing nodes. Bring those nodes back.",
     page: "cluster.md#when-something-is-wrong",
+  },
+  ParleyElectionsFrequent: {
+    // A restart of all nodes takes fewer than two elections for each of the 65 groups.
+    when: rateAbove(["elections_total"], 10, 0.5), for: "10m", severity: "ticket",
+    summary: "{{ $labels.instance }} wins an election every other second",
+    text: "leaders keep changing",
+    advice: "Look for a link that drops packets, or a node that lacks CPU or restarts.",
+    page: "cluster.md#timeouts",
+  },
+  ParleyReplicaLags: {
+    when: above("replica_lag_entries", 1000), for: "10m", severity: "ticket",
+    summary: "a replica lacks {{ $value }} log entries of its leader {{ $labels.instance }}",
+    text: "a replica of another node falls behind",
+    advice: "`parleyctl cluster status` names a node with a slow disk. Otherwise check the links' bandwidth.",
+    page: "cluster.md#failure-handling",
+  },
+  ParleyLinkBroken: {
+    when: above("links_broken", 0), for: "5m", severity: "ticket",
+    summary: "{{ $labels.instance }} reaches {{ $value }} nodes only through other nodes",
+    text: "a link to another node is broken, and is relayed",
+    advice: "`parleyctl cluster status` names the link. Check the firewalls and routes between its nodes.",
+    page: "cluster.md#broken-links",
+  },
+  ParleyClockSkew: {
+    when: fartherThan("clock_skew_seconds", 30), for: "1m", severity: "ticket",
+    summary: "the clock of {{ $labels.instance }} is {{ $value }} s from that of the other nodes",
+    text: "the clock differs from that of the other nodes",
+    advice: "Correct the clock, and run NTP. A node that is a minute off leads nothing and takes no clients.",
+    page: "cluster.md#clocks",
   },
   ParleyFilesMissing: {
     when: above("files_missing", 0), for: "30m", severity: "ticket",

@@ -27,6 +27,14 @@ function markOf(group: Group, x: ClusterNode, cluster: Answer): keyof typeof mar
   return group.leader === x.node ? "leads" : !isWanted ? "goes" : votes ? "holds" : "comes";
 }
 
+function troublesOf({ node, health }: ClusterNode): string[] {
+  const links = health?.broken_links.filter(other => other > node) ?? [];
+  return [
+    ...health?.trouble ? [`Node ${node} is unfit to lead: ${health.trouble}.`] : [],
+    ...links.map(other => `The link between nodes ${node} and ${other} is broken. Other nodes relay it.`),
+  ];
+}
+
 export function Cluster() {
   const found = useAnswer<Answer>("cluster", true);
   const isCluster = !!found.value?.nodes.length;
@@ -37,6 +45,7 @@ export function Cluster() {
       {cluster.moving > 0 && <p class="notice">{cluster.moving} replicas are not yet where they shall be.</p>}
       {Object.entries(cluster.exposed).map(([zone, groups]) =>
         <p key={zone} class="notice">The loss of zone {zone} would stop {groups} groups.</p>)}
+      {cluster.nodes.flatMap(troublesOf).map(text => <p key={text} class="notice">{text}</p>)}
       <Nodes cluster={cluster} />
       <Section title="Shards"><Grid cluster={cluster} /></Section>
     </>}</Show>
@@ -45,7 +54,8 @@ export function Cluster() {
 
 function Nodes({ cluster }: { cluster: Answer }) {
   const stateOf = (x: ClusterNode) =>
-    !isUp(x, cluster) ? "unreachable" : x.leaving ? "leaving" : x.draining ? "draining" : "up";
+    !isUp(x, cluster) ? "unreachable" : x.leaving ? "leaving" : x.draining ? "draining"
+      : x.health?.trouble && !x.health.ready ? "not ready" : "up";
   return <Table label="Nodes" rows={cluster.nodes} columns={[
     { title: "Node", cell: x => x.node },
     { title: "State", cell: x => <State good={stateOf(x) === "up"} text={stateOf(x)} /> },
