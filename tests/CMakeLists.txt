@@ -25,7 +25,7 @@ set_target_properties(parley_test_main PROPERTIES CXX_COMPILER_LAUNCHER ${RECORD
 # The programs that tests of the ring `process` start.
 add_custom_target(programs)
 add_dependencies(programs parleyd parley parleyctl parley-swarm judge sealed-device bad_disk dies_at
-  forgetful_disk mls-partner)
+  broken_link forgetful_disk mls-partner)
 
 foreach(FOLDER support schema persistence actors tools node packaging web simulation instructions fuzz
     lint)

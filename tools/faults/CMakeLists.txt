@@ -1,4 +1,4 @@
-# Disks that fail or forget, put between a program and the one that is there.
+# Disks that fail or forget and links that break, preloaded into a program.
 function(fault_library NAME)
   add_library(${NAME} MODULE ${NAME}.cpp)
   set_target_properties(${NAME} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY
@@ -8,5 +8,6 @@ function(fault_library NAME)
 endfunction()
 
 fault_library(bad_disk)
+fault_library(broken_link)
 fault_library(forgetful_disk)
 fault_library(dies_at)
