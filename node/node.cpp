@@ -160,7 +160,7 @@ status node::open(node_options options) {
   effect ending_of_restore;
   auto done = restore(options, ending_of_restore);
   if (done.ok())
-    done = read_restore_note();
+    done = read_restore_note(options);
   if (done.ok())
     done = hold_clients_for_takeover();
   if (done.ok())

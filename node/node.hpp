@@ -127,7 +127,8 @@ private:
   status check_before_fencing(const node_options& options);
   status fence_and_catch_up(const node_options& options, restore_job& job);
   status check_ignored_restore(const node_options& options, const incarnation& own) const;
-  status read_restore_note();
+  status read_restore_note(const node_options& options);
+  std::vector<std::string> differences_from_backup() const;
   status hold_clients_for_takeover();
   void release_clients_in_time();
   backup_context backup_context_for(const node_options& options) const;
@@ -192,6 +193,8 @@ private:
   std::shared_ptr<cluster_backups> backups_;
   std::weak_ptr<cluster_backups> weak_backups_;      ///< For other threads.
   std::shared_ptr<const restore_note> restore_note_; ///< Null unless a target was restored.
+  std::vector<std::string> option_differences_;      ///< From those of the restored backup.
+  time_us restored_at_ = 0;
   std::function<void(const node&)> before_waiting_;
   std::unique_ptr<fence_watch> fence_watch_;
   std::unique_ptr<key_watch> key_watch_;

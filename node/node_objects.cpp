@@ -146,6 +146,7 @@ status node::load_backup(const node_options& options) {
       return fits;
   if (auto why = job.warning_of_loss(); !why.empty())
     log::warn("event=takeover-loses-later-writes text={}", why);
+  log_abandoned_changes(job.abandoned_changes());
   auto take_file = [this, &manifest](shard_id shard, const file_ref& file,
                                      const part_reader& read) {
     if (bucket_)
@@ -202,15 +203,25 @@ status node::fence_and_catch_up(const node_options& options, restore_job& job) {
   return done;
 }
 
-status node::read_restore_note() {
+status node::read_restore_note(const node_options& options) {
   std::optional<std::string> row;
   if (auto read = read_row(*disk_, keys::restore_note(), row); !read.ok() || !row)
     return read;
   auto note = decode_restore_note(*row);
   if (!note)
     return {ec::storage_failed, "the node's note of its restore is damaged"};
-  restore_note_ = std::make_shared<const restore_note>(*std::move(note));
+  option_differences_ = describe_differences(note->options, recorded_options_of(options));
+  restored_at_ = note->restored_at;
+  for (auto& text : differences_from_backup())
+    log::warn("event=restore-option-differs text={}", text);
+  if (!note->target.empty())
+    restore_note_ = std::make_shared<const restore_note>(*std::move(note));
   return {};
+}
+
+std::vector<std::string> node::differences_from_backup() const {
+  auto is_recent = wall_clock() - restored_at_ < in_us(limits::restored_options_compared_for);
+  return is_recent ? option_differences_ : std::vector<std::string>{};
 }
 
 /// The rows may be older than the cluster's. Clients then wait until the node has the settings.

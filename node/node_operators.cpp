@@ -9,6 +9,7 @@
 #include "node/log/audit_log.hpp"
 #include "node/log/log.hpp"
 #include "node/node.hpp"
+#include "node/options/options_shared.hpp"
 #include "persistence/backup/node/backup_record.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
@@ -81,6 +82,7 @@ void node::make_admin_endpoint(const node_options& options) {
 
 void node::make_backup_jobs(const node_options& options) {
   backup_source source{options.data_dir, disk_, files_, cipher_, options.disk_reserve_bytes};
+  source.options = recorded_options_of(options);
   if (cluster_)
     connect_to_cluster(source, dir_);
   archiver_ = engine_->system().spawn<caf::detached>(archiver, source, endpoint_->backups);
@@ -115,10 +117,11 @@ std::optional<shipping_state> node::shipping() const {
 
 std::vector<std::string> node::warnings() const {
   auto result = dir_->troubles.all();
-  auto jobs = weak_backups_.lock();
-  for (auto& why : {why_undecided(), jobs ? jobs->review().warning() : ""})
-    if (!why.empty())
-      result.push_back(why);
+  if (auto why = why_undecided(); !why.empty())
+    result.push_back(why);
+  if (auto jobs = weak_backups_.lock())
+    std::ranges::move(jobs->review().warnings(), std::back_inserter(result));
+  std::ranges::move(differences_from_backup(), std::back_inserter(result));
   if (auto x = shipping(); x && std::chrono::milliseconds{x->lag_ms} > limits::shipping_lags_after)
     result.push_back("continuous backup lags by " + std::to_string(x->lag_ms / 1000) + " s"
                      + (x->failure.empty() ? "" : ": " + x->failure));

@@ -7,6 +7,12 @@ using Client = import "client.capnp";
 using Client.sparse;
 $Cxx.namespace("parley::backup_schema");
 
+struct Option {
+  # An option on which all nodes must agree. schema/option_value.hpp explains the fields.
+  name @0 :Text;
+  value @1 :Text $sparse;
+}
+
 struct Manifest {
   # The last object that is written. Without it there is no backup.
   format @0 :UInt16;
@@ -26,6 +32,8 @@ struct Manifest {
   # No change in the backup has a higher beat.
   extra @9 :Bool;
   # It was made only so that shipping could resume.
+  options @10 :List(Option) $sparse;
+  # Those of the node that wrote it.
 
   struct Shard {
     index @0 :Text;
@@ -71,6 +79,7 @@ struct Shipment {
   format @5 :UInt16;
   serviceToken @6 :Data $sparse;
   until @7 :Int64;
+  options @8 :List(Option) $sparse;
   # As in a Manifest.
 
   struct Moment {
@@ -109,6 +118,7 @@ struct Timeline {
 struct AccessReview {
   findings @0 :List(Finding) $sparse;
   gaps @1 :List(Text) $sparse;
+  abandoned @2 :List(Text) $sparse;
 
   struct Finding {
     what @0 :UInt8;
@@ -130,6 +140,8 @@ struct RestoreNote {
   path @3 :RestorePath;
   review @4 :AccessReview;
   namedTime @5 :Int64;
+  options @6 :List(Option) $sparse;
+  restoredAt @7 :Int64;
 }
 
 struct ShippingState {

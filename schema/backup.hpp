@@ -4,6 +4,7 @@
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
 #include "schema/incarnation.hpp"
+#include "schema/option_value.hpp"
 
 #include <optional>
 #include <string>
@@ -35,6 +36,7 @@ struct backup_manifest {
   uint64_t after = 0; ///< The beat of a shipment whose changes are all in it; 0: there was none.
   uint64_t beat = 0;  ///< No change in it has a higher beat.
   bool extra = false; ///< It was made only so that shipping could resume.
+  option_values options{}; ///< Those of the node that wrote it.
 
   backup_author author() const noexcept {
     return {incarnation.id, incarnation.copy, time};
@@ -82,6 +84,7 @@ struct shipment {
   uint16_t format = 0;
   std::string service_token{};
   time_us until = 0;
+  option_values options{};
 };
 
 /// Says how far continuous backup has come.

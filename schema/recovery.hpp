@@ -2,6 +2,7 @@
 
 #include "schema/frame.hpp"
 #include "schema/ids.hpp"
+#include "schema/option_value.hpp"
 
 #include <optional>
 #include <string>
@@ -74,17 +75,20 @@ struct review_finding {
 
 struct access_review {
   std::vector<review_finding> findings{};
-  std::vector<std::string> gaps{}; ///< Each names a period of which findings may be missing.
+  std::vector<std::string> gaps{};      ///< Each names a period of which findings may be missing.
+  std::vector<std::string> abandoned{}; ///< Each names a timeline and a period of its changes.
 };
 
 /// What a node keeps of the restore that filled its store.
 struct restore_note {
   time_us moment = 0;         ///< The note is void unless the incarnation was restored from it.
-  std::string target{};       ///< Where the data came from.
+  std::string target{};       ///< Where the data came from. Empty: a single-node backup.
   uint64_t last_timeline = 0; ///< The highest number that was claimed there at that time.
   restore_path path{};
   access_review review{};
-  time_us named_time = 0; ///< The time that the operator asked for; 0: none.
+  time_us named_time = 0;  ///< The time that the operator asked for; 0: none.
+  option_values options{}; ///< Those that the backup has recorded.
+  time_us restored_at = 0; ///< When the restore ended.
 };
 
 frame encode(const timeline_record& x);

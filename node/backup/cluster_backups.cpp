@@ -243,6 +243,7 @@ status cluster_backups::create(const backup_plan& plan, cause why, backup_target
     return done;
   manifest.extra = why == cause::new_chain || why == cause::extra_order;
   manifest.format = dir_.format;
+  manifest.options = context_.local.options;
   manifest.deployment = by->deployment;
   manifest.incarnation = by->self;
   manifest.incarnation.token_secret.clear();

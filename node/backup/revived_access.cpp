@@ -51,6 +51,11 @@ void log_access_review(const access_review& x) {
     log::warn("event=restore-cannot-know text={}", gap);
 }
 
+void log_abandoned_changes(const std::vector<std::string>& texts) {
+  for (auto& text : texts)
+    log::warn("event=restore-abandons text={}", text);
+}
+
 revived_access::revived_access(const backup_context& context, admin_endpoint_ptr endpoint)
     : context_(context), endpoint_(std::move(endpoint)) {
   // nop
@@ -82,6 +87,8 @@ void revived_access::look_after() {
     auto found = std::make_shared<const access_review>(read(pending, stop));
     if (!stop.stop_requested() && (!known || known->findings != found->findings))
       log_access_review(*found);
+    if (!stop.stop_requested() && (!known || known->abandoned != found->abandoned))
+      log_abandoned_changes(found->abandoned);
     std::lock_guard ending{mutex_};
     read_ = std::move(found);
     read_for_ = pending;
@@ -102,6 +109,7 @@ access_review revived_access::read(const std::vector<rollback>& pending,
   };
   std::set<review_finding> findings;
   std::set<std::string> gaps;
+  std::set<std::string> abandoned;
   for (auto& x : pending) {
     auto part = own != nullptr && covers(own->review, x) ? own->review : access_review{};
     for (auto& name : targets)
@@ -110,24 +118,30 @@ access_review revived_access::read(const std::vector<rollback>& pending,
         part = review_access(*target, {x}, go_on);
     findings.insert(part.findings.begin(), part.findings.end());
     gaps.insert(part.gaps.begin(), part.gaps.end());
+    abandoned.insert(part.abandoned.begin(), part.abandoned.end());
   }
-  return {{findings.begin(), findings.end()}, {gaps.begin(), gaps.end()}};
+  return {{findings.begin(), findings.end()},
+          {gaps.begin(), gaps.end()},
+          {abandoned.begin(), abandoned.end()}};
 }
 
-std::string revived_access::warning() const {
+std::vector<std::string> revived_access::warnings() const {
   auto pending = endpoint_->dir->operations().unreviewed;
   if (pending.empty())
     return {};
   auto text = "the restore to " + in_utc(pending.back().moment)
               + " has undone all later revocations and erasures";
-  if (auto known = review(pending); known != nullptr && !known->findings.empty()) {
+  auto known = review(pending);
+  if (known != nullptr && !known->findings.empty()) {
     auto named = first_findings(*known, limits::findings_named);
     for (auto& x : named)
       text += (&x == named.data() ? " (" : ", ") + in_words(x);
     auto more = known->findings.size() - named.size();
     text += more == 0 ? ")" : ", and " + std::to_string(more) + " more)";
   }
-  return text + ": run parleyctl backup review";
+  auto result = known != nullptr ? known->abandoned : std::vector<std::string>{};
+  result.insert(result.begin(), text + ": run parleyctl backup review");
+  return result;
 }
 
 facts revived_access::describe() const {

@@ -11,6 +11,8 @@ namespace parley {
 /// Logs what a restore to an earlier moment has undone.
 void log_access_review(const access_review& x);
 
+void log_abandoned_changes(const std::vector<std::string>& texts);
+
 /// Shows the access that a restore to an earlier moment has brought back, until an operator has
 /// revoked or kept it. A decision runs on a thread of its own, so that it waits for no backup.
 /// Another thread reads from the target what the note of the node's restore lacks. Any thread may
@@ -19,8 +21,8 @@ class revived_access {
 public:
   revived_access(const backup_context& context, admin_endpoint_ptr endpoint);
 
-  /// Returns an empty text unless a decision is pending.
-  std::string warning() const;
+  /// Returns none unless a decision is pending.
+  std::vector<std::string> warnings() const;
 
   /// Returns the fact `review`, if a decision is pending.
   facts describe() const;

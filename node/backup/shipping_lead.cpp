@@ -59,7 +59,8 @@ status shipping_lead::prepare(std::shared_ptr<backup_target>& target, shipping_i
             read_hex(context_.local.data_dir / "service.token").value_or(""),
             newest_backup_in(known),
             known.verify_failure.time,
-            duration_cast<microseconds>(steady_clock::now().time_since_epoch())};
+            duration_cast<microseconds>(steady_clock::now().time_since_epoch()),
+            context_.local.options};
   return kept_.open(context_.place_of(target_), target);
 }
 

@@ -8,6 +8,7 @@
 #include "node/options/options_file.hpp"
 #include "node/options/options_manual.hpp"
 #include "node/options/options_safety.hpp"
+#include "node/options/options_shared.hpp"
 #include "schema/limits/logins.hpp"
 #include "tools/cli/generate.hpp"
 #include "tools/cli/numbers.hpp"
@@ -133,7 +134,7 @@ bool read_address(const std::string& option, const std::string& text, bool anywh
 
 /// KIND=POLICY
 bool add_second_login(const std::string& given, login_rules& out) {
-  constexpr std::array<std::string_view, 3> policies{"coexist", "replace-oldest", "reject"};
+  auto& policies = second_login_names;
   auto sign = given.find('=');
   if (sign == std::string::npos)
     return false;

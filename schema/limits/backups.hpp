@@ -125,6 +125,10 @@ inline constexpr auto takeover_waits_for_target = 30s;
 /// Listeners check this often whether a takeover still holds clients back.
 inline constexpr auto held_clients_checked_every = 20ms;
 
+/// `parleyctl status` names the options that differ from a restored backup's for so long. A
+/// difference may be intended, and no command dismisses the warning.
+inline constexpr auto restored_options_compared_for = 168h;
+
 /// Rounds in which the writers of a target must agree on a value before they give up.
 inline constexpr unsigned agreement_rounds = 64;
 

@@ -1,5 +1,6 @@
 #include "persistence/backup/cluster/access_review.hpp"
 
+#include "persistence/backup/cluster/abandoned_changes.hpp"
 #include "persistence/backup/cluster/change_replay.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/cluster_settings.hpp"
@@ -233,7 +234,7 @@ private:
 };
 
 status review_rollback(backup_target& in, const rollback& x, const restore_progress& progress,
-                       std::set<review_finding>& found, std::vector<std::string>& gaps) {
+                       std::set<review_finding>& found, access_review& out) {
   if (x.until == 0)
     return {ec::forbidden, "its later state cannot be read"};
   reviewed_state then;
@@ -241,6 +242,10 @@ status review_rollback(backup_target& in, const rollback& x, const restore_progr
   auto done = then.open(in, x.moment, progress);
   if (done.ok())
     done = later.open(in, x.until, progress);
+  if (done.ok())
+    for (auto& text : describe_abandoned(then.source, later.source))
+      if (std::ranges::count(out.abandoned, text) == 0)
+        out.abandoned.push_back(text);
   for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
     row_map before;
     row_map after;
@@ -255,9 +260,9 @@ status review_rollback(backup_target& in, const rollback& x, const restore_progr
     if (!then.erasures.contains(order))
       found.insert(finding);
   if (auto backup = later.source.path.backup_time; backup > x.moment)
-    gaps.push_back("the target does not show which messages were erased between " + in_utc(x.moment)
-                   + " and " + in_utc(backup));
-  gaps.push_back(gap_after(later.source.manifest.time));
+    out.gaps.push_back("the target does not show which messages were erased between "
+                       + in_utc(x.moment) + " and " + in_utc(backup));
+  out.gaps.push_back(gap_after(later.source.manifest.time));
   return {};
 }
 
@@ -360,7 +365,7 @@ access_review review_access(backup_target& in, const std::vector<rollback>& roll
   std::set<review_finding> found;
   access_review result;
   for (auto& x : rollbacks)
-    if (auto done = review_rollback(in, x, progress, found, result.gaps); !done.ok())
+    if (auto done = review_rollback(in, x, progress, found, result); !done.ok())
       result.gaps.push_back(gap_after(x.moment) + ": " + done.text);
   result.findings.assign(found.begin(), found.end());
   return result;

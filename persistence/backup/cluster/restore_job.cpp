@@ -1,5 +1,6 @@
 #include "persistence/backup/cluster/restore_job.hpp"
 
+#include "persistence/backup/cluster/abandoned_changes.hpp"
 #include "persistence/backup/cluster/access_review.hpp"
 #include "persistence/backup/restored_state.hpp"
 #include "persistence/objects/fence.hpp"
@@ -43,6 +44,18 @@ std::string restore_job::warning_of_loss() const {
   return "if the original still runs, it accepts writes until this takeover has loaded and fences"
          " it, and all writes after "
          + in_utc(from_.manifest.time) + " will be lost: stop the original first";
+}
+
+std::vector<std::string> restore_job::abandoned_changes() const {
+  std::vector<rollback> rollbacks;
+  if (order_.choice != restore_as::copy)
+    add_rollbacks(from_, order_.wish.names_time(), order_.is_late(), rollbacks);
+  stored_backup later;
+  std::vector<std::string> unused;
+  if (rollbacks.empty() || rollbacks.front().until == 0
+      || !choose_restore(target_, {.before = rollbacks.front().until + 1}, later, unused).ok())
+    return {};
+  return describe_abandoned(from_, later);
 }
 
 status restore_job::load(const restore_site& to) {
@@ -168,7 +181,9 @@ status restore_job::finish() {
            note_.last_timeline,
            from_.path,
            review_access(target_, rollbacks, site_->progress),
-           std::max(order_.wish.at, order_.wish.before)};
+           std::max(order_.wish.at, order_.wish.before),
+           made.options,
+           clock_.now()};
   auto settings = settings_after_restore(
     std::move(before), {order_.choice, made.time, std::max(made.time, made.until)});
   auto next = from_.standing_of(order_.choice).self;

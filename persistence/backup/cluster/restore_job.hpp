@@ -36,6 +36,10 @@ public:
   /// empty text otherwise.
   std::string warning_of_loss() const;
 
+  /// Returns a warning for each timeline whose changes in the target the restore abandons. A copy
+  /// abandons none.
+  std::vector<std::string> abandoned_changes() const;
+
   /// `to` must outlive the job.
   status load(const restore_site& to);
 

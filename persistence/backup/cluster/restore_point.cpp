@@ -307,6 +307,8 @@ private:
     out_.manifest.until = last.until;
     out_.manifest.format = last.format;
     out_.manifest.service_token = last.service_token;
+    if (!last.options.empty()) // An older release may have shipped it.
+      out_.manifest.options = last.options;
   }
 
   void take_moment(const shipment& last, beat_moment moment, uint64_t after) {

@@ -12,7 +12,8 @@ namespace parley {
 struct stored_backup {
   backup_target* target = nullptr;
 
-  /// With changes, its incarnation, times, format and service token are those of the chosen moment.
+  /// With changes, its incarnation, times, format, service token and options are those of the
+  /// chosen moment.
   backup_manifest manifest{};
 
   restore_path path{};

@@ -84,6 +84,7 @@ status shipper::write(backup_target& to, const shipping_inputs& now, shipment& n
   auto [beat, time] = next.moments.back();
   next.format = now.format;
   next.service_token = now.service_token;
+  next.options = now.options;
   shipment_name name{now.claim.by.self.id, beat, begins_chain ? 0 : state_.beat, time};
   if (auto put = to.objects().put(name.path(), encode(next).bytes()); !put.ok())
     return put;

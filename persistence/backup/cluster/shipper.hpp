@@ -34,6 +34,7 @@ struct shipping_inputs {
   time_us last_backup = 0;  ///< The time of the last backup that the settings note.
   time_us last_failure = 0; ///< The time of the last verification that failed.
   std::chrono::microseconds steady{};
+  option_values options{};
 };
 
 /// Decides what continuous backup writes, and which moment it may report as shipped. It runs while

@@ -233,7 +233,7 @@ status backup_reader::prepare_store(const fs::path& in, restore_as choice) const
   auto done = open_rocks_store(in, options, rows);
   if (done.ok() && record_.clustered)
     done = stand_alone(*rows);
-  return done.ok() ? note_restore(*rows, record_.time, choice) : done;
+  return done.ok() ? note_restore(*rows, record_, choice) : done;
 }
 
 /// It is plain where a node runs.

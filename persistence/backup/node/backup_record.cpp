@@ -46,6 +46,27 @@ std::string sum_of(std::string_view text) {
   return to_hex(hash.finish());
 }
 
+/// NAME=VALUE, separated by commas. The values are in hexadecimal, because they may contain
+/// anything.
+std::string options_line(const option_values& all) {
+  std::string result;
+  for (auto& [name, value] : all)
+    result += (result.empty() ? "" : ",") + name + "=" + to_hex(value);
+  return result;
+}
+
+option_values options_in(std::string_view line) {
+  option_values result;
+  while (!line.empty()) {
+    auto item = line.substr(0, line.find(','));
+    if (auto sign = item.find('='); sign != item.npos)
+      result.push_back(
+        {std::string{item.substr(0, sign)}, from_hex(item.substr(sign + 1)).value_or("")});
+    line.remove_prefix(std::min(line.size(), item.size() + 1));
+  }
+  return result;
+}
+
 std::optional<backup_record> read_record(const fs::path& backup) {
   std::ifstream in{record_path(backup), std::ios::binary};
   return parse_backup_record(std::string{std::istreambuf_iterator<char>{in}, {}});
@@ -79,6 +100,8 @@ std::string to_text(const backup_record& x) {
     text += number("missing", x.missing);
   if (x.incarnation != incarnation::original)
     text += number("incarnation", x.incarnation) + number("of-copy", int{x.of_copy});
+  if (!x.options.empty())
+    text += line("options", options_line(x.options));
   return text + own_sum + sum_of(text) + "\n";
 }
 
@@ -104,6 +127,7 @@ std::optional<backup_record> parse_backup_record(std::string_view text) {
   x.missing = number_in(value_of(text, "missing")).value_or(0);
   x.incarnation = number_in(value_of(text, "incarnation")).value_or(incarnation::original);
   x.of_copy = value_of(text, "of-copy") == "1";
+  x.options = options_in(value_of(text, "options"));
   auto end = std::min(text.find(own_sum), text.size());
   auto unchanged = value_of(text, "record") == sum_of(text.substr(0, end));
   return whole && unchanged ? std::optional{x} : std::nullopt;

@@ -4,6 +4,7 @@
 #include "schema/error.hpp"
 #include "schema/ids.hpp"
 #include "schema/incarnation.hpp"
+#include "schema/option_value.hpp"
 
 #include <array>
 #include <cstdint>
@@ -42,6 +43,7 @@ struct backup_record {
   uint64_t missing = 0; ///< Files of users that it was allowed to lack.
   uint64_t incarnation = parley::incarnation::original;
   bool of_copy = false;
+  option_values options{};
 
   backup_author author() const noexcept {
     return {incarnation, of_copy, time};

@@ -130,6 +130,7 @@ backup_writer::backup_writer(backup_source from, backup_order order, time_us now
   record_.time = now;
   record_.incarnation = order_.by.self.id;
   record_.of_copy = order_.by.self.copy;
+  record_.options = from_.options;
 }
 
 backup_writer::~backup_writer() = default;

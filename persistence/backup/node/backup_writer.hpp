@@ -27,6 +27,7 @@ struct backup_source {
   std::shared_ptr<const file_store> files;
   std::shared_ptr<const disk_cipher> cipher; ///< None: it is plain.
   uint64_t reserve = 0;                      ///< Bytes that stay free where the backups are.
+  option_values options{};                   ///< Those of the node.
 
   // Only a node of a cluster has these two.
 

@@ -2,10 +2,13 @@
 
 #include "persistence/backup/restored_state.hpp"
 #include "schema/cluster_settings.hpp"
+#include "schema/recovery.hpp"
+#include "schema/text/utc.hpp"
 
 namespace parley {
 
-status note_restore(store& rows, time_us time, restore_as choice) {
+status note_restore(store& rows, const backup_record& from, restore_as choice) {
+  auto time = from.time;
   std::optional<std::string> settings;
   std::optional<std::string> own;
   auto done = read_row(rows, keys::settings({0}), settings);
@@ -23,6 +26,9 @@ status note_restore(store& rows, time_us time, restore_as choice) {
   effect change;
   change.put(keys::incarnation(), encode(parent->child(time, as_copy)));
   change.erase(keys::old_tokens_until());
+  change.put(
+    keys::restore_note(),
+    encode(restore_note{.moment = time, .options = from.options, .restored_at = wall_clock()}));
   auto bytes = encode(settings_after_restore(*known, {choice, time, time, false}));
   for (uint8_t i = 0; i < shard_count; ++i)
     change.put(keys::settings({i}), bytes);

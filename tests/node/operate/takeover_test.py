@@ -290,6 +290,7 @@ class GoingBack(Case):
         self.ship(original, "later")
         node.ctl("backup", "take-over", "--yes")
         self.assertTrue(node.ctl("backup", "review")["pending"])
+        self.assertIn("timeline of", logged(node, "restore-abandons"))
         self.assert_revokes(node, kept, leaked)
 
     def test_an_undone_takeover_is_reviewed(self) -> None:
@@ -382,6 +383,75 @@ class GoingBack(Case):
         self.assertEqual(everything.of_type("deployment.restored"), [])
         self.assertFalse(successor.ctl("backup", "review", "--accept")["revoked"])
         self.assertEqual(metric(successor, "parley_restore_unreviewed"), 0)
+
+
+class Differences(Case):
+    def warnings(self, node: Node, words: str) -> list[str]:
+        return [x for x in node.ctl("status")["warnings"] if words in x]
+
+    def restart(self, node: Node, *options: str) -> None:
+        node.kill()
+        node.options = options
+        node.start()
+
+    def test_a_restore_names_the_options_of_its_moment_and_applies_none(self) -> None:
+        self.options = ("--backup-key", key_file(self.place))
+        policy = ("--confine", "--keep-for", "90d", "--second-login", "web=reject")
+        original = self.begin(self.node(*policy))
+        original.kill()
+        successor = self.node(*self.restore_as("takeover"), "--search", "--keep-for", "12h")
+        made = "the restored backup was made "
+        expected = [
+            made + "with --second-login web=reject, but this node runs without --second-login",
+            made + "with --confine, but this node runs without --confine",
+            made + "without --search, but this node runs with --search",
+            made + "with --keep-for 90d, but this node runs with --keep-for 12h"]
+        self.assertCountEqual(self.warnings(successor, made), expected)
+        self.assertIn(expected[1], logged(successor, "confine"))
+        successor.register("stranger")
+        self.ship(successor, "only a shipment may have the successor's options")
+        with self.node(*self.restore_as("copy"), "--search", "--keep-for", "12h") as copy:
+            self.assertEqual(self.warnings(copy, made), [])
+        self.restart(successor, *self.options, *policy[1:])
+        self.assertEqual(self.warnings(successor, made), expected[1:2])
+        self.restart(successor, *self.options, *policy)
+        self.assertEqual(self.warnings(successor, made), [])
+
+    def test_the_backup_of_one_node_has_its_options_and_no_key(self) -> None:
+        key = key_file(self.place)
+        node = self.node("--confine", "--backup-key", key)
+        node.ctl("backup", "create", self.target)
+        record = pathlib.Path(self.target, "1", "BACKUP").read_text()
+        self.assertNotIn(pathlib.Path(key).read_text()[:16], record)
+        node.kill()
+        shutil.rmtree(data_of(node))
+        self.assertEqual(run(PARLEYCTL, "backup", "restore", self.target, data_of(node),
+                             "--as", "copy").returncode, 0)
+        node.options = ()
+        node.start()
+        self.assertCountEqual([x.split(",")[0] for x in self.warnings(node, "was made")],
+                              [f"the restored backup was made with {x}"
+                               for x in ("--backup-key", "--confine")])
+
+    def test_a_repeated_moment_names_the_timeline_and_the_period_that_it_abandons(self) -> None:
+        original = self.begin(self.node())
+        same = (*self.restore_as("takeover"), "--restore-moment",
+                in_utc(self.ship(original, "kept")))
+        original.kill()
+        first = self.node(*same)
+        self.ship(first, "of the successor")
+        first.kill()
+        timeline, = self.listed()["timelines"]
+        span, = (x for x in self.listed()["spans"] if x["incarnation"] == timeline["incarnation"])
+        began, until = (in_utc(x // SECOND * SECOND).replace("+00:00", "Z")
+                        for x in (timeline["began"], span["until"]))
+        expected = ("the restore abandons the changes in the timeline of incarnation "
+                    f"{timeline['incarnation']} from {began} to {until}")
+        second = self.node(*same)
+        self.assertIn(expected, logged(second, "restore-abandons"))
+        self.assertIn(expected, wait_for(lambda: self.warnings(second, "abandons")))
+        second.ctl("backup", "review", "--accept")
+        self.assertEqual(self.warnings(second, "abandons"), [])
 
 
 class Commands(Case):

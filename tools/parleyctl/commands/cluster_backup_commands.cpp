@@ -296,6 +296,7 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
                           + "); give an empty directory");
   if (auto why = job.warning_of_loss(); !why.empty())
     warn(why);
+  std::ranges::for_each(job.abandoned_changes(), warn);
   uint64_t files = 0;
   if (auto restored = restore_into(words.to, job, words.choice, data_key, files); !restored.ok()) {
     std::error_code ignored;

@@ -101,7 +101,10 @@ restore_note back_up_result(const rescue_plan& plan, const incarnation& next,
   restore_note note{plan.origin.time, target.objects().target(), plan.backup->last_timeline};
   note.review =
     review_access(target, settings.operations.unreviewed, [](uint64_t) { return status{}; });
+  note.options = plan.backup->manifest.options;
+  note.restored_at = wall_clock();
   auto manifest = plan.origin;
+  manifest.options = note.options;
   manifest.incarnation = next;
   manifest.extra = true;
   auto done = upload_rescued(rows, files, bucket, target, manifest);

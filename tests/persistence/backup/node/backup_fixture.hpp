@@ -115,7 +115,7 @@ struct backup_fixture {
 
   std::unique_ptr<backup_writer> writer(uint64_t keep = 0) const {
     return std::make_unique<backup_writer>(
-      backup_source{dir, rows, files, cipher, 0, {}, fetch_files},
+      backup_source{dir, rows, files, cipher, 0, {}, {}, fetch_files},
       backup_order{backups, keep, allow_missing_files}, 1'000'000);
   }
 
