@@ -1,6 +1,7 @@
 #include "persistence/objects/object_store.hpp"
 
 #include "persistence/objects/directory_store.hpp"
+#include "persistence/objects/interruptible_store.hpp"
 #include "persistence/objects/s3_sources.hpp"
 #include "persistence/objects/s3_store.hpp"
 #include "schema/limits/backups.hpp"
@@ -63,6 +64,9 @@ status open_object_store(const std::string& target, const s3_options& s3, std::s
     return {ec::malformed, wrong};
   if (!is_s3(target)) {
     out = std::make_unique<directory_store>(target);
+    if (stop.stop_possible())
+      out = std::make_unique<interruptible_store>(std::move(out), target, std::move(stop),
+                                                  limits::directory_answers_within);
     return {};
   }
   s3_settings settings;

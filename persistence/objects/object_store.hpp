@@ -72,7 +72,8 @@ std::string why_not_target(std::string_view target);
 /// `stop`, none are fetched. Options that are incomplete stay as they are.
 void share_s3_credentials(s3_options& s3, const std::stop_token& stop);
 
-/// Sends no request yet. After `stop`, waiting calls end with `stopping`.
+/// Sends no request yet. After `stop`, waiting calls end with `stopping`. A directory has a timeout
+/// only if `stop` can be requested: a restore waits for a slow disk.
 status open_object_store(const std::string& target, const s3_options& s3, std::stop_token stop,
                          std::unique_ptr<object_store>& out);
 

@@ -77,6 +77,10 @@ inline constexpr auto s3_slow_for = 10s;
 inline constexpr unsigned s3_tries = 3;
 inline constexpr auto s3_first_pause = 200ms;
 
+/// A node gives up a request to a directory after this, so that a hung mount has a reason before
+/// `parleyctl status` warns of the lag.
+inline constexpr auto directory_answers_within = 20s;
+
 /// Bytes of a refusal by S3 or STS that an error quotes, so that the advice after it is not cut.
 inline constexpr size_t s3_quoted_bytes = 240;
 

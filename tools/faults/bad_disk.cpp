@@ -6,7 +6,8 @@
 // BAD_DISK_SLOW_WHILE   if given, they take that long only while this file exists
 // BAD_DISK_SYNC_FAILS   they fail with EIO while this file exists; what was written
 //                       then stays unsynced
-// BAD_DISK_FAILS_FOR    if given, only for files whose path has this in it
+// BAD_DISK_HANGS_WHILE  they do not return while this file exists
+// BAD_DISK_FAILS_FOR    if given, they fail or hang only for files whose path has this in it
 // BAD_DISK_SPARES       so many of those that would fail first go well
 // BAD_DISK_TIMES        a file to which each adds a line: milliseconds since the one
 //                       before ended, and that it took
@@ -52,21 +53,28 @@ void note(clock::time_point begun, clock::time_point ended) {
   last = ended;
 }
 
-bool fails(int fd) {
-  static const auto mark = std::getenv("BAD_DISK_SYNC_FAILS");
+bool is_affected(int fd, const char* mark) {
   static const auto only = std::getenv("BAD_DISK_FAILS_FOR");
   if (!mark || access(mark, F_OK) != 0)
     return false;
   std::error_code error;
   auto path = std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(fd), error);
+  return !only || path.string().find(only) != std::string::npos;
+}
+
+bool fails(int fd) {
+  static const auto mark = std::getenv("BAD_DISK_SYNC_FAILS");
   static const auto spares = std::getenv("BAD_DISK_SPARES");
   static std::atomic<long> spared{spares ? std::atol(spares) : 0};
-  return (!only || path.string().find(only) != std::string::npos) && --spared < 0;
+  return is_affected(fd, mark) && --spared < 0;
 }
 
 int sync(const char* name, int fd) {
   static const auto least = least_time();
   auto begun = clock::now();
+  static const auto hangs_while = std::getenv("BAD_DISK_HANGS_WHILE");
+  while (is_affected(fd, hangs_while))
+    std::this_thread::sleep_for(std::chrono::milliseconds{20});
   if (fails(fd)) {
     errno = EIO;
     return -1;
