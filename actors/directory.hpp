@@ -152,6 +152,9 @@ struct directory : core::session_commons {
   /// Clients wait in the listeners' queues until a takeover has recorded its timeline.
   std::atomic<bool> holds_clients{false};
 
+  /// Why they wait there for a check of the fence, after a long downtime. Null: they do not.
+  std::atomic<std::shared_ptr<const std::string>> fence_unchecked;
+
   /// Rooms and inboxes in memory, as each shard says.
   struct awake_here {
     std::atomic<uint32_t> rooms{0};

@@ -21,9 +21,9 @@ std::string scheduled_target(const operations& x) {
 } // namespace
 
 fence_watch::fence_watch(backup_context context, directory_ptr dir)
-    : context_(std::move(context)), dir_(std::move(dir)),
-      thread_([this](const std::stop_token& stop) { watch(stop); }) {
-  // nop
+    : context_(std::move(context)), dir_(std::move(dir)), file_(context_.local.data_dir) {
+  hold_clients_after_downtime();
+  thread_ = std::jthread{[this](const std::stop_token& stop) { watch(stop); }};
 }
 
 void fence_watch::wait_for_first_look() {
@@ -56,6 +56,7 @@ void fence_watch::watch(const std::stop_token& stop) {
     }
     if (std::exchange(is_first, false))
       looked_.set_value();
+    reconsider_hold();
     if (!self || !settings)
       continue;
     auto& state = settings->operations.takeover;
@@ -72,7 +73,8 @@ watched_targets fence_watch::targets_of(const standing& self) {
   auto open = [this](const std::string& name, std::shared_ptr<backup_target>& out) {
     return kept_.open(context_.place_of(name), out);
   };
-  return {open, scheduled_target(dir_->operations()), context_.note_of(self)};
+  return {open, dir_->settings_known().ok() ? scheduled_target(dir_->operations()) : file_.target(),
+          context_.note_of(self)};
 }
 
 void fence_watch::end_if_fenced(const status& x, const standing& self) {
@@ -104,28 +106,88 @@ void fence_watch::recheck_old_fence(const standing& self) {
   std::filesystem::remove(marker, error);
 }
 
-/// The node starts all the same, because the loss of a backup target must not end the service.
-void fence_watch::warn_if_unchecked(const standing& self, status checked) {
-  auto where = targets_of(self);
-  if (where.scheduled.empty() || self.self.copy)
+/// Remembers the scheduled target once it has a backup. Before that, nobody can take over from it.
+/// `checked` is the result of the check for the fence.
+void fence_watch::confirm_target(const watched_targets& where, const standing& self,
+                                 status checked) {
+  auto name = self.self.copy ? "" : where.scheduled;
+  if (!file_.target().empty() && name != file_.target()) {
+    file_.write(confirmed_ = {});
+    release_clients("schedule-changed");
+  }
+  auto is_first =
+    (!name.empty() || dir_->settings_known().ok()) && !std::exchange(has_checked_schedule_, true);
+  if (name.empty() || name == confirmed_)
     return;
   std::shared_ptr<backup_target> target;
   if (checked.ok())
-    checked = where.open(where.scheduled, target);
+    checked = where.open(name, target);
   if (target)
     checked = require_backup(*target);
-  if (!checked.ok() && checked.code != ec::stopping)
+  if (checked.ok()) {
+    file_.write(confirmed_ = name);
+    release_clients("no-fence");
+  } else if (is_first && checked.code != ec::stopping) {
     log::warn("event=fence-unchecked text={}", checked.text);
+  }
+}
+
+void fence_watch::hold_clients_after_downtime() {
+  auto downtime = file_.age();
+  if (file_.target().empty() || downtime <= limits::downtime_without_fence_check)
+    return;
+  auto why = "this node was down for " + std::to_string(downtime / std::chrono::minutes{1})
+             + " minutes, and takes no clients until it has checked in " + file_.target()
+             + " that no restore has taken over; if none has, delete " + file_.path().string();
+  log::info("event=clients-held text={}", why);
+  dir_->fence_unchecked = std::make_shared<const std::string>(std::move(why));
+}
+
+/// A held node does not note that it runs, or a restart would end the hold.
+void fence_watch::reconsider_hold() {
+  auto now = std::chrono::steady_clock::now();
+  if (now < reconsider_at_)
+    return;
+  if (!dir_->fence_unchecked.load()) {
+    file_.touch();
+    reconsider_at_ = now + limits::uptime_noted_every;
+    return;
+  }
+  reconsider_at_ = now + limits::ready_peers_asked_every;
+  if (file_.is_deleted())
+    release_clients("file-deleted");
+  else if (has_ready_peer())
+    release_clients("ready-peer");
+}
+
+void fence_watch::release_clients(std::string_view reason) {
+  if (dir_->fence_unchecked.exchange(nullptr))
+    log::info("event=clients-released reason={}", reason);
+}
+
+/// A ready node has checked for the fence, or has not been down. This one is not ready.
+bool fence_watch::has_ready_peer() const {
+  auto endpoint = dir_->operators.load().lock();
+  if (!endpoint || !dir_->peers.any_stays())
+    return false;
+  admin::at_nodes question{{}, admin::encode(admin::request{1, admin::ask_status{}})};
+  auto bytes = ask_node(endpoint, question, {"this node", admin::key_kind::node});
+  auto reply = admin::decode_reply(bytes);
+  auto answers = reply ? std::get_if<admin::node_answers>(&reply->body) : nullptr;
+  return answers != nullptr && std::ranges::any_of(answers->items, [](const auto& x) {
+           auto answer = admin::decode_reply(x.reply);
+           auto state = answer ? std::get_if<admin::node_status>(&answer->body) : nullptr;
+           return state != nullptr && state->not_ready.empty();
+         });
 }
 
 /// A store that does not answer changes nothing: its jobs report that.
 void fence_watch::look(const standing& self) {
-  auto knows_schedule = dir_->settings_known().ok();
-  auto leads = dir_->is_leader_of({0}) && knows_schedule;
-  auto held = check_.look(targets_of(self), self, leads);
+  auto leads = dir_->is_leader_of({0}) && dir_->settings_known().ok();
+  auto where = targets_of(self);
+  auto held = check_.look(where, self, leads);
   end_if_fenced(held, self);
-  if (knows_schedule && !std::exchange(has_checked_schedule_, true))
-    warn_if_unchecked(self, held);
+  confirm_target(where, self, held);
   has_checked_undo_ = leads && held.ok() && (has_checked_undo_ || review_undo(self).ok());
   if (!context_.bucket)
     return;

@@ -2,6 +2,7 @@
 
 #include "actors/admin_endpoint.hpp"
 #include "node/backup/backup_context.hpp"
+#include "node/backup/fence_target_file.hpp"
 #include "node/backup/kept_target.hpp"
 #include "persistence/backup/cluster/fence_check.hpp"
 
@@ -20,6 +21,8 @@ namespace parley {
 /// - There it also requests an access review if the takeover of an undecided restore, or the undo
 ///   of a takeover, has abandoned changes.
 /// - It lets clients in once a takeover has ended or failed.
+/// - After a long downtime it holds clients back until it has checked for the fence
+///   (docs/decisions/0114-restores-and-partial-failures.md).
 class fence_watch {
 public:
   /// `context` needs only the data directory, the bucket and the options for targets. A stop of the
@@ -34,7 +37,11 @@ private:
   void watch(const std::stop_token& stop);
   void end_if_fenced(const status& x, const standing& self);
   void recheck_old_fence(const standing& self);
-  void warn_if_unchecked(const standing& self, status checked);
+  void confirm_target(const watched_targets& where, const standing& self, status checked);
+  void hold_clients_after_downtime();
+  void reconsider_hold();
+  void release_clients(std::string_view reason);
+  bool has_ready_peer() const;
   void look(const standing& self);
   void take_over(const standing& self, const std::stop_token& stop);
   status fence_others(const standing& self, bool& waits);
@@ -47,6 +54,9 @@ private:
   directory_ptr dir_;
   kept_target kept_;
   fence_check check_{{}};
+  fence_target_file file_;
+  std::string confirmed_; ///< This target has had a backup and no fence since the node's start.
+  std::chrono::steady_clock::time_point reconsider_at_;
   bool has_checked_schedule_ = false;
   bool has_checked_undo_ = false; ///< Since the node leads and reaches the target.
   std::promise<void> looked_;

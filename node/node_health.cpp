@@ -39,6 +39,8 @@ std::string node::why_not_ready(bool all) const {
   auto why = why_not_serving(*dir_, *disk_);
   if (why.empty() && dir_->holds_clients)
     why = "the takeover has not recorded its timeline yet";
+  if (auto unchecked = dir_->fence_unchecked.load(); unchecked && why.empty())
+    why = *unchecked;
   if (!why.empty() || !cluster_)
     return why;
   auto seen = look_at_cluster();

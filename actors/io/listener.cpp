@@ -27,7 +27,7 @@ void listener_state::accept(const caf::io::new_connection_msg& x) {
 void listener_state::open_when_ready() {
   if (!accepting_)
     return;
-  if (dir->holds_clients)
+  if (dir->holds_clients || dir->fence_unchecked.load())
     return self->delayed_send(self, limits::held_clients_checked_every, tick{});
   // typed_broker::add_tcp_doorman takes a socket for a port in CAF 0.17.6.
   self->add_doorman(socket);

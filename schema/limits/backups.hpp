@@ -109,6 +109,14 @@ inline constexpr auto fence_looked_for_every = 5s;
 /// A starting node waits so long for its first look. Messages must not wait for a dead bucket.
 inline constexpr auto first_fence_look_within = 3s;
 
+/// A node that was down for longer may have missed a takeover, and takes no clients until it has
+/// checked for its fence. A restart or a reboot takes less. It notes this often that it runs.
+inline constexpr auto downtime_without_fence_check = 5min;
+inline constexpr auto uptime_noted_every = 30s;
+
+/// Meanwhile it asks this often whether another node of its cluster is ready.
+inline constexpr auto ready_peers_asked_every = 1s;
+
 /// A node notices a takeover that was ordered, or new settings, within this time.
 inline constexpr auto takeover_noticed_within = 200ms;
 
