@@ -304,6 +304,10 @@ std::string session_state::home_of(user_id user) const {
   return dir_->home_of(user, addresses());
 }
 
+bool session_state::has_leader(shard_id x) const {
+  return dir_->replicas.empty() || dir_->groups[x.value].leader != 0;
+}
+
 /// A browser goes where it came from.
 peer_book::kind_of_address session_state::addresses() const {
   return web_ ? &node_info::web : &node_info::clients;

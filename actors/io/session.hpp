@@ -65,6 +65,7 @@ struct session_state : parcel_sink, core::session_host {
   uint64_t client_addresses_changed() const override;
   std::vector<std::string> other_client_addresses(user_id user) const override;
   std::string home_of(user_id user) const override;
+  bool has_leader(shard_id x) const override;
   void audit(const core::login_attempts::line& x) override;
   bool holds_for_audit(const outgoing& answer) override;
   bool traces() const override;

@@ -67,6 +67,10 @@ inline constexpr auto quiet_login_for = 5s;
 inline constexpr size_t quiet_logins_known = 10'000;
 inline constexpr auto quiet_use_noted_every = 5min;
 
+/// While its shard cannot confirm it, a service's key is accepted for so long after the last
+/// confirmation. That outlasts an election, and is the longest time that a revocation may take.
+inline constexpr auto unconfirmed_key_for = 10s;
+
 /// A temporary device is forgotten when it was away for so long.
 inline constexpr auto temporary_device_for = 1h;
 

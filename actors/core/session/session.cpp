@@ -242,22 +242,40 @@ bool session::enter_again(const request& x) {
   auto login = std::get_if<wire::quiet_login>(&x.body);
   if (login == nullptr || login->token.empty())
     return false;
-  trusted_as_ =
-    trusted_logins::key_of(*normalize_name(login->name), login->token) + std::string{login->tenant};
-  auto known = node_.trusted_logins.find(trusted_as_, heard_at_);
+  auto name = *normalize_name(login->name);
+  trusted_as_ = trusted_logins::key_of(name, login->token) + std::string{login->tenant};
+  trusted_request_ = x.number;
+  trusted_asked_at_ = heard_at_;
+  if (auto known = node_.trusted_logins.find(trusted_as_, heard_at_)) {
+    enter_as(x.number, *std::move(known), heard_at_);
+    return true;
+  }
+  return !host_.has_leader(shard_of(user_of(name))) && enter_unconfirmed(x.number);
+}
+
+/// Lets a service in whose shard cannot confirm its key. A socket would keep that login beyond the
+/// key's time, so only HTTP requests get it.
+bool session::enter_unconfirmed(uint64_t number) {
+  if (number != trusted_request_ || !host_.speaks_http())
+    return false;
+  auto now = host_.now();
+  auto known = node_.trusted_logins.find_unexpired(trusted_as_, now);
   if (!known)
     return false;
-  trusted_as_.clear();
-  known->who.session = who_->session;
-  if (known->who.lasts.count() != 0)
-    known->who.lasts -= heard_at_ - known->at;
-  become(std::make_shared<const origin>(std::move(known->who)));
-  answer(x.number, wire::session{who_->user,
-                                 who_->device,
-                                 {},
-                                 known->told + (heard_at_ - known->at).count(),
-                                 known->ticket_key});
+  note(number, ec::retry); // The audit log gets no line for it.
+  enter_as(number, *std::move(known), now);
   return true;
+}
+
+void session::enter_as(uint64_t number, trusted_logins::login known, time now) {
+  trusted_request_ = 0;
+  known.who.session = who_->session;
+  if (known.who.lasts.count() != 0)
+    known.who.lasts -= now - known.at;
+  become(std::make_shared<const origin>(std::move(known.who)));
+  answer(number,
+         wire::session{
+           who_->user, who_->device, {}, known.told + (now - known.at).count(), known.ticket_key});
 }
 
 /// What is proved holds for the server that the client sees, and for no other that passes the
@@ -381,6 +399,8 @@ void session::deliver(parcel& x) {
   --on_their_way_;
   if (phase_ == phase::closing)
     return;
+  if (trusted_request_ != 0)
+    settle_quiet_login(x);
   write(x);
   if (!x.id_secret.empty())
     learn_id_secret(x.id_secret);
@@ -428,8 +448,6 @@ void session::write(parcel& x) {
       stop_awaiting(item.request);
     if (is_answer && x.login)
       enter(std::move(x.login));
-    if (is_answer && !trusted_as_.empty())
-      trust(item.bytes);
     if (is_answer && !attempts_.empty())
       note(item.request, outcome_of(item.bytes));
     if (is_answer && host_.traces())
@@ -486,14 +504,24 @@ void session::become(origin_ptr who) {
   input_.limit(limits::frame_bytes);
 }
 
-/// Who was let in for requests only need not ask again for a while.
-void session::trust(const frame& answer) {
-  auto key = std::exchange(trusted_as_, {});
-  auto decoded = wire::decode_server(answer);
+/// Caches a login for requests only, or drops a refused one. If the cache answers in the place of a
+/// `retry`, that is removed from the parcel.
+void session::settle_quiet_login(parcel& x) {
+  auto at = std::ranges::find(x.frames, trusted_request_, &outgoing::request);
+  if (at == x.frames.end())
+    return;
+  auto decoded = wire::decode_server(at->bytes);
   auto let_in = decoded ? std::get_if<wire::session>(&decoded->body) : nullptr;
-  if (let_in != nullptr && who_->quiet)
-    node_.trusted_logins.add(key,
-                             {*who_, std::string{let_in->ticket_key}, let_in->time, host_.now()});
+  if (let_in != nullptr && x.login && x.login->quiet) {
+    node_.trusted_logins.add(trusted_as_, {*x.login, std::string{let_in->ticket_key}, let_in->time,
+                                           host_.now(), trusted_asked_at_});
+  } else if (outcome_of(at->bytes) != ec::retry) {
+    node_.trusted_logins.remove(trusted_as_);
+  } else if (enter_unconfirmed(at->request)) {
+    (void)credit_.give_back(at->request);
+    x.frames.erase(at);
+  }
+  trusted_request_ = 0;
 }
 
 void session::answer(uint64_t number, wire::server_body body) {
@@ -502,6 +530,8 @@ void session::answer(uint64_t number, wire::server_body body) {
 }
 
 void session::refuse(uint64_t number, ec code, std::string_view text) {
+  if (number == trusted_request_)
+    trusted_request_ = 0;
   note(number, code);
   host_.trace_answer(number, code);
   node_.meters.refused(code, who_->tenant, heard_at_);
@@ -519,7 +549,8 @@ void session::refuse(const std::vector<uint64_t>& lost) {
     stop_awaiting(number);
     pages_.forget(number);
     wide_.forget(number);
-    refuse(number, ec::retry);
+    if (!enter_unconfirmed(number))
+      refuse(number, ec::retry);
   }
   if (phase_ == phase::logging_in && credit_.empty()) {
     phase_ = phase::greeted;

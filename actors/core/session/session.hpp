@@ -103,6 +103,8 @@ private:
   bool log_read(const wire::client_body& x);
   void report_traffic();
   bool enter_again(const request& x);
+  bool enter_unconfirmed(uint64_t number);
+  void enter_as(uint64_t number, trusted_logins::login known, time now);
   static void replace_body(request& x, const wire::client_body& body);
   void bind_to_certificate(request& x) const;
   void route(request&& x);
@@ -133,7 +135,7 @@ private:
   void change_rights(right_set denied);
   bool has_news_of_rights(time now);
   void have_login_checked();
-  void trust(const frame& answer);
+  void settle_quiet_login(parcel& x);
   bool is_dropped(const frame& live);
   void tell_dropped();
 
@@ -162,8 +164,10 @@ private:
   std::vector<inbox_mail> to_inboxes_;
   std::unique_ptr<inbox_mail> held_login_; ///< Until it is its turn.
   std::vector<request> awaiting_;          ///< They need the id secret, and have taken credit.
-  std::string trusted_as_;                 ///< If it has just logged in for requests only.
-  bool among_logins_ = false;              ///< Has a place among those that are on their way.
+  std::string trusted_as_;                 ///< The cache key of a login for requests only ...
+  uint64_t trusted_request_ = 0;           ///< ... and its number, until it is answered.
+  time trusted_asked_at_{};
+  bool among_logins_ = false; ///< Has a place among those that are on their way.
   shard_id login_shard_;
   size_t on_their_way_ = 0;            ///< Parcels to be delivered.
   std::vector<wire::dropped> dropped_; ///< Of live rooms, and not told yet.

@@ -39,6 +39,11 @@ public:
     return false;
   }
 
+  /// Returns false while this node knows no leader of the shard.
+  virtual bool has_leader(shard_id) const {
+    return true;
+  }
+
   // Logins by token of this thread, a few at a time (turnstile.hpp).
   virtual bool enter_logins(shard_id of) = 0;
   virtual void leave_logins(shard_id of) = 0;

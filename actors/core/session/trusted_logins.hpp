@@ -13,7 +13,7 @@
 
 namespace parley::core {
 
-/// Who logged in for requests only a moment ago, with a token. They often come with each request,
+/// Caches the logins for requests only, by their token. Such a login often comes with each request,
 /// and the user's inbox need not be asked each time. Safe to share.
 class trusted_logins {
 public:
@@ -24,6 +24,7 @@ public:
     std::string ticket_key;
     time_us told = 0; ///< The time that the answer named ...
     time at{};        ///< ... and when it came.
+    time asked_at{};  ///< The inbox has confirmed the token after this.
   };
 
   /// Under which a login is remembered.
@@ -31,14 +32,19 @@ public:
     return hash_token(std::string{token}.append(name));
   }
 
+  /// Returns a login that needs no new confirmation.
   std::optional<login> find(const std::string& key, time now) const {
+    auto found = find_unexpired(key, now);
+    if (found && now - found->at >= limits::quiet_login_for)
+      found.reset();
+    return found;
+  }
+
+  /// Also returns an older login of a service, for use while its shard cannot confirm it.
+  std::optional<login> find_unexpired(const std::string& key, time now) const {
     std::lock_guard guard{mutex_};
     auto at = logins_.find(key);
-    if (at == logins_.end())
-      return std::nullopt;
-    auto age = now - at->second.at;
-    auto lasts = at->second.who.lasts;
-    if (age >= limits::quiet_login_for || (lasts.count() != 0 && age >= lasts))
+    if (at == logins_.end() || has_expired(at->second, now))
       return std::nullopt;
     return at->second;
   }
@@ -46,14 +52,24 @@ public:
   void add(const std::string& key, login x) {
     std::lock_guard guard{mutex_};
     if (logins_.size() >= limits::quiet_logins_known)
-      std::erase_if(logins_, [now = x.at](const auto& y) {
-        return now >= y.second.at + limits::quiet_login_for;
-      });
+      std::erase_if(logins_, [now = x.at](const auto& y) { return has_expired(y.second, now); });
     if (logins_.size() < limits::quiet_logins_known)
       logins_.insert_or_assign(key, std::move(x));
   }
 
+  void remove(const std::string& key) {
+    std::lock_guard guard{mutex_};
+    logins_.erase(key);
+  }
+
 private:
+  static bool has_expired(const login& x, time now) noexcept {
+    auto age = now - x.at;
+    return now - x.asked_at >= limits::unconfirmed_key_for
+           || (age >= limits::quiet_login_for && !x.who.is_service())
+           || (x.who.lasts.count() != 0 && age >= x.who.lasts);
+  }
+
   mutable std::mutex mutex_;
   std::unordered_map<std::string, login> logins_;
 };

@@ -28,6 +28,8 @@ struct session_notes final : core::session_host {
   bool closed = false;
   ec closed_for = ec::none;
   bool logins_full = false;
+  bool is_http = false;
+  bool is_led = true;
   actions out;
 
   time now() const override {
@@ -68,6 +70,14 @@ struct session_notes final : core::session_host {
       out.rooms.push_back(std::move(x));
     for (auto& x : what.inboxes)
       out.inboxes.push_back(std::move(x));
+  }
+
+  bool speaks_http() const override {
+    return is_http;
+  }
+
+  bool has_leader(shard_id) const override {
+    return is_led;
   }
 
   bool enter_logins(shard_id) override {
@@ -179,7 +189,101 @@ struct session_machine_fixture {
   }
 };
 
+/// A backend whose key the inbox has confirmed at `confirmed`.
+struct verified_key_fixture : session_machine_fixture {
+  const session_notes::time confirmed = host.clock;
+  uint64_t last = 1;
+
+  verified_key_fixture() {
+    node.agreed_format = record::format_version;
+    host.is_http = true;
+    say(last, wire::hello{});
+    ask_at(0s);
+    confirm(record::role::service);
+  }
+
+  void ask_at(session_notes::time age) {
+    heard();
+    host.out = {};
+    host.clock = confirmed + age;
+    say(++last, wire::quiet_login{{"shop", {}, "key", {}}});
+  }
+
+  void confirm(record::role role) {
+    BOOST_REQUIRE(host.out.inboxes.size() == 1u);
+    deliver({{7},
+             {{last, wire::encode_answer(last, wire::session{})}},
+             parley::testing::logged_in(
+               origin{{7}, user_of("shop"), {1}, role, "shop", true, scope::users})});
+    BOOST_TEST(hears<wire::session>());
+  }
+
+  void answer_with(ec code) {
+    BOOST_REQUIRE(host.out.inboxes.size() == 1u);
+    deliver({{7}, {{last, wire::encode_answer(last, wire::make_error(code))}}, {}});
+  }
+};
+
 } // namespace
+
+BOOST_FIXTURE_TEST_SUITE(verified_keys, verified_key_fixture)
+
+BOOST_AUTO_TEST_CASE(a_key_outlasts_a_new_leader_a_refusal_to_wait_and_a_shard_without_leader) {
+  ask_at(6s);
+  session.step(unsure{UINT64_MAX, {}});
+  BOOST_TEST(hears<wire::session>());
+  ask_at(7s);
+  answer_with(ec::retry);
+  BOOST_TEST(hears<wire::session>());
+  host.is_led = false;
+  ask_at(9999ms);
+  BOOST_TEST(hears<wire::session>());
+  BOOST_TEST(session.who().name == "shop");
+}
+
+BOOST_AUTO_TEST_CASE(a_key_ends_ten_seconds_after_its_last_confirmation) {
+  ask_at(9s);
+  host.clock = confirmed + 10s;
+  answer_with(ec::retry);
+  BOOST_TEST((refusal() == ec::retry));
+  host.is_led = false;
+  ask_at(10s);
+  answer_with(ec::retry);
+  BOOST_TEST((refusal() == ec::retry));
+}
+
+BOOST_AUTO_TEST_CASE(a_delayed_confirmation_counts_from_its_request) {
+  ask_at(20s);
+  host.clock += 8s;
+  confirm(record::role::service);
+  ask_at(30s);
+  answer_with(ec::retry);
+  BOOST_TEST((refusal() == ec::retry));
+}
+
+BOOST_AUTO_TEST_CASE(an_election_does_not_revive_a_refused_key) {
+  ask_at(6s);
+  answer_with(ec::wrong_credentials);
+  BOOST_TEST((refusal() == ec::wrong_credentials));
+  ask_at(7s);
+  answer_with(ec::retry);
+  BOOST_TEST((refusal() == ec::retry));
+}
+
+BOOST_AUTO_TEST_CASE(sockets_and_people_need_a_confirmation) {
+  host.is_http = false;
+  ask_at(6s);
+  answer_with(ec::retry);
+  BOOST_TEST((refusal() == ec::retry));
+  host.is_http = true;
+  ask_at(20s);
+  confirm(record::role::person);
+  ask_at(26s);
+  answer_with(ec::retry);
+  BOOST_TEST((refusal() == ec::retry));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_FIXTURE_TEST_SUITE(claims, session_machine_fixture)
 
