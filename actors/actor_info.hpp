@@ -26,6 +26,7 @@ actor_info info_of(std::string_view kind, const Handle& who, std::string of = {}
     result.open = seen->open();
     result.times = seen->timer().totals();
     result.pending_wait = seen->timer().pending_wait();
+    result.wait = seen->oldest_wait();
   }
   return result;
 }

@@ -47,7 +47,7 @@ public:
     began_at_.store({}, std::memory_order_relaxed);
   }
 
-  /// Any thread may call these two.
+  /// Any thread may call these three.
   actor_times totals() const noexcept {
     auto finished = worked_.load(std::memory_order_relaxed);
     return {finished + since(began_at_), waited_.load(std::memory_order_relaxed),
@@ -57,6 +57,11 @@ public:
   /// Returns how long the sampled message has waited so far; 0 if the mailbox has none.
   time pending_wait() const noexcept {
     return since(sampled_at_);
+  }
+
+  /// Returns how long the current handler has run; 0 if none is running.
+  time running_handler() const noexcept {
+    return since(began_at_);
   }
 
 private:

@@ -26,9 +26,14 @@ public:
   /// Returns the time of the longest write since the last call. One that still runs counts once it
   /// is slow.
   time take_longest_write(time now) noexcept {
+    auto running = running_write(now);
+    return std::max(longest_.exchange({}), running >= limits::slow_write ? running : time{});
+  }
+
+  /// Returns how long the current write has taken so far; 0 if none runs.
+  time running_write(time now) const noexcept {
     auto began = began_.load();
-    auto is_slow = began != time{} && now - began >= limits::slow_write;
-    return std::max(longest_.exchange({}), is_slow ? now - began : time{});
+    return began == time{} ? began : std::max(now - began, time{});
   }
 
   /// When a timer wakes the journal's thread for the appends that may wait.

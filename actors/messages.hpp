@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/actor_timer.hpp"
+#include "actors/actor_wait.hpp"
 #include "actors/core/cluster/membership.hpp"
 #include "actors/core/files/bucket_job.hpp"
 #include "actors/core/mail/batches.hpp"
@@ -155,7 +156,16 @@ struct store_report {
 };
 
 /// Asks a shard for its rooms, inboxes and outbox relay, an outgoing router for its sessions.
-struct ask_actors {};
+struct ask_actors {
+  /// If one of these is set, only that actor is reported.
+  conversation_id room{};
+  user_id user{};
+  session_id session{};
+
+  bool is_for_all() const noexcept {
+    return !room && !user && !session;
+  }
+};
 
 /// An actor, as an operator sees it.
 struct actor_info {
@@ -173,6 +183,7 @@ struct actor_info {
   actor_times times{};
   std::chrono::nanoseconds pending_wait{};
   std::optional<uint64_t> number{}; ///< Unique among those of its kind in the node, if it has more.
+  actor_wait wait{};
 };
 
 struct actors_report {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/actor_timer.hpp"
+#include "actors/actor_wait.hpp"
 #include "actors/threads/scheduled.hpp"
 
 #include <caf/abstract_actor.hpp>
@@ -78,6 +79,24 @@ public:
     open_.store(open, std::memory_order_relaxed);
   }
 
+  actor_wait oldest_wait() const noexcept {
+    actor_wait commit{commit_since_.load(std::memory_order_relaxed)};
+    actor_wait read{read_since_.load(std::memory_order_relaxed),
+                    read_shards_.load(std::memory_order_relaxed)};
+    auto is_read_older = read.since.count() != 0 && read.since < commit.since;
+    return commit.since.count() == 0 || is_read_older ? read : commit;
+  }
+
+  /// Only the actor itself calls these two.
+  void show_commit_wait(std::chrono::microseconds since) noexcept {
+    commit_since_.store(since, std::memory_order_relaxed);
+  }
+
+  void show_read_wait(actor_wait x) noexcept {
+    read_since_.store(x.since, std::memory_order_relaxed);
+    read_shards_.store(x.shards, std::memory_order_relaxed);
+  }
+
 protected:
   void count_received() noexcept {
     received_.fetch_add(1, std::memory_order_relaxed);
@@ -103,6 +122,9 @@ private:
   const time born_at_ = now();
   std::atomic<time> last_at_{born_at_};
   actor_timer timer_;
+  std::atomic<std::chrono::microseconds> commit_since_{};
+  std::atomic<std::chrono::microseconds> read_since_{};
+  std::atomic<uint64_t> read_shards_{0};
 };
 
 /// Any base of actors, counting and timing its messages.

@@ -158,7 +158,20 @@ void gather_state(const directory& dir, gathering& out) {
   out.gauge("parley_rooms_awake", "Conversations in memory.", rooms);
   out.gauge("parley_inboxes_awake", "Users in memory.", inboxes);
   out.gauge("parley_requests_unanswered", "Requests that were accepted and have no answer yet.",
-            number(dir.requests_unanswered.load()));
+            number(dir.requests_unanswered.size()));
+  auto now =
+    duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now().time_since_epoch());
+  auto seconds = [](std::chrono::duration<double> x) { return x.count(); };
+  auto stuck = dir.requests_unanswered.stuck(now);
+  out.gauge("parley_requests_stuck",
+            "Requests that have had no answer for more than a second, except pulls of feeds.",
+            number(stuck.count));
+  out.gauge("parley_requests_oldest_seconds",
+            "How long the oldest of the stuck requests has waited; 0 if there is none.",
+            seconds(stuck.oldest));
+  out.gauge("parley_journal_oldest_seconds",
+            "How long the journal's current write has taken so far; 0 if none is running.",
+            seconds(dir.journal_gauges.running_write(now)));
   out.gauge("parley_credit_used_bytes", "Bytes of the requests that have no answer yet.",
             number(std::max<int64_t>(dir.credit_used.load(), 0)));
   out.gauge("parley_passwords_waiting", "Passwords that wait to be hashed.",

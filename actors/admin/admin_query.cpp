@@ -162,7 +162,7 @@ void admin_query_state::show_status() {
   status_.not_ready = endpoint_->not_ready();
   status_.warnings = endpoint_->warnings();
   status_.connections = dir_->connections.load();
-  status_.credit_requests = dir_->requests_unanswered.load();
+  status_.credit_requests = dir_->requests_unanswered.size();
   status_.credit_bytes = std::max<int64_t>(dir_->credit_used.load(), 0);
   answer(std::move(status_));
 }
@@ -251,7 +251,8 @@ bool admin_query_state::is_led_here(shard_id x) {
   if (leader == dir_->self.value)
     return true;
   if (leader == 0)
-    refuse(ec::retry, "the shard has no leader at the moment: ask again");
+    refuse(ec::retry,
+           "shard " + std::to_string(x.value) + " has no leader at the moment: ask again");
   else
     pass_on({leader});
   return false;
@@ -269,9 +270,30 @@ void admin_query_state::command(const std::string& user) {
 void admin_query_state::command(user_id id) {
   auto& what = std::get<admin::give_command>(question_).what;
   if (auto erase = std::get_if<erase_user>(&what))
-    begin_erasing(id, erase->since);
-  else if (is_led_here(shard_of(id)))
-    send_to_inbox(id, what);
+    return begin_erasing(id, erase->since);
+  if (!is_led_here(shard_of(id)))
+    return;
+  if (is_any<inspect_state>(what))
+    ask_for_wait(shard_of(id), {.user = id});
+  send_to_inbox(id, what);
+}
+
+wait_diagnosis admin_query_state::diagnosis() const {
+  return {*dir_, now_of(self).steady};
+}
+
+/// A room or an inbox that waits for a read may not answer, so its shard is asked too.
+void admin_query_state::ask_for_wait(shard_id in, const ask_actors& which) {
+  inspected_ = in;
+  ++missing_;
+  self->send(dir_->shard(in), which);
+}
+
+void admin_query_state::add_wait_of(const actors_report& x) {
+  for (auto& actor : x.items)
+    add_wait_facts(diagnosis().of(actor), found_);
+  if (--missing_ == 0)
+    show_outcomes();
 }
 
 uint64_t admin_query_state::next_ticket() {
@@ -289,6 +311,8 @@ void admin_query_state::command(conversation_id x) {
     return;
   auto way = std::get_if<admin::ask_way>(&question_);
   auto what = way != nullptr ? way->which : std::get<admin::give_command>(question_).what;
+  if (is_any<inspect_state>(what))
+    ask_for_wait(shard_of(x), {.room = x});
   room_mails mail;
   mail.items.push_back({x, parley::command{next_ticket(), std::move(what)}});
   self->send(dir_->shard(shard_of(x)), std::move(mail));
@@ -298,13 +322,19 @@ void admin_query_state::command(session_id x) {
   auto node = node_of(x);
   if (node != dir_->self)
     return dir_->peers.find(node) ? pass_on(node) : refuse(ec::forbidden, "no such session");
-  detail::send_home(self, dir_->io_threads[dir_->thread_of(x)].outgoing_router, ask_session{x});
+  auto& router = dir_->io_threads[dir_->thread_of(x)].outgoing_router;
+  if (is_any<inspect_state>(std::get<admin::give_command>(question_).what)) {
+    ++missing_;
+    detail::send_home(self, router, ask_actors{.session = x});
+  }
+  detail::send_home(self, router, ask_session{x});
 }
 
 void admin_query_state::command(shard_id x) {
   if (x.value >= shard_count)
     return refuse(ec::malformed, "shards are 0 to 63");
   found_ = seen_of(info_of("shard", dir_->shard(x)));
+  add_wait_facts(diagnosis().of_shard(x), found_);
   self->send(dir_->shard(x), parley::command{});
   if (dir_->replicas.empty())
     return;
@@ -314,6 +344,7 @@ void admin_query_state::command(shard_id x) {
 
 void admin_query_state::command(admin::the_journal) {
   found_ = seen_of(info_of("journal", dir_->journal));
+  add_wait_facts(diagnosis().of_disk(), found_);
   self->send(dir_->journal, parley::command{});
 }
 
@@ -331,6 +362,7 @@ void admin_query_state::command(node_id x) {
   if (!peer)
     return refuse(ec::unknown_user, "no such node");
   found_ = seen_of(info_of("peer", peer));
+  add_wait_facts(diagnosis().of_node(x), found_);
   detail::send_home(self, peer, parley::command{});
 }
 
@@ -509,6 +541,8 @@ void admin_query_state::time_is_up(const overdue& x) {
   if (std::holds_alternative<admin::ask_erasure>(question_)
       || (given != nullptr && travels(given->what)))
     return refuse(ec::retry, "some of the affected shards have not answered: ask again");
+  if (inspected_ && found_.empty())
+    add_wait_facts(diagnosis().of_shard(*inspected_), found_);
   if (!found_.empty()) {
     found_.push_back({"answers", false});
     return answer(std::move(found_));

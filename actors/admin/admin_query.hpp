@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/admin/wait_diagnosis.hpp"
 #include "actors/admin_endpoint.hpp"
 #include "actors/core/timeline/actor_names.hpp"
 #include "actors/core/timeline/listed_rows.hpp"
@@ -91,6 +92,9 @@ private:
   uint64_t next_ticket();
   void send_to_inbox(user_id id, command_body what);
   void show_outcomes();
+  wait_diagnosis diagnosis() const;
+  void ask_for_wait(shard_id in, const ask_actors& which);
+  void add_wait_of(const actors_report& x);
 
   // Other nodes (admin_query_nodes.cpp).
   std::vector<node_id> all_nodes() const;
@@ -177,6 +181,7 @@ private:
   std::vector<uint64_t> tickets_;
   ec refusal_ = ec::none;
   facts found_;
+  std::optional<shard_id> inspected_; ///< The shard of a room or an inbox that is inspected.
 
   facts decided_;                ///< A case whose author is being locked, or what shard 0 has said.
   std::optional<facts> cases_;   ///< The answer, while the app's ids in it are read.

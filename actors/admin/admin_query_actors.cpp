@@ -68,6 +68,8 @@ void admin_query_state::count_actors() {
 }
 
 void admin_query_state::add(actors_report& x) {
+  if (std::holds_alternative<admin::give_command>(question_))
+    return add_wait_of(x);
   if (resting_ || names_)
     return; // Its count is over.
   actors_.insert(actors_.end(), std::move_iterator{x.items.begin()},
@@ -118,12 +120,11 @@ void admin_query_state::add_who_is_always_there() {
 }
 
 void admin_query_state::choose_actors(const actors_count& before) {
-  measured_actors all{std::move(actors_), before, *counted_->at - *before.at};
-  found_ = {{"node", dir_->self.value},
-            all.counts(),
-            all.summary(),
-            {"silent", missing_},
-            all.rows(std::get<admin::list_workers>(question_), dir_->self)};
+  measured_actors all{std::move(actors_), before, *counted_->at - *before.at, diagnosis()};
+  found_ = {{"node", dir_->self.value}, all.counts(), all.summary(), {"silent", missing_}};
+  if (auto stuck = all.stuck(); !stuck.facts.empty())
+    found_.push_back(std::move(stuck));
+  found_.push_back(all.rows(std::get<admin::list_workers>(question_), dir_->self));
   names_.emplace();
   for (auto& row : found_.back().facts)
     with_owner_of(row, [this](auto id) { names_->want(id); });

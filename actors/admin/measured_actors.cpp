@@ -57,26 +57,28 @@ double rank_of(const measured_actor& x, admin::worker_order sort) {
 
 fact row_of_actor(const measured_actor& x, node_id node) {
   auto time = [](double us) { return std::chrono::microseconds{std::llround(std::ceil(us))}; };
-  return {"actor",
-          x.id,
-          {{"kind", admin::released_name_of(x.kind)},
-           {"of", x.of},
-           {"waiting", x.waiting},
-           {"open", x.open},
-           {"handled", x.handled},
-           {"rate", x.rate},
-           {"age", std::chrono::microseconds{x.age}},
-           {"idle", std::chrono::microseconds{x.idle}},
-           {"memory", fact::bytes{x.bytes}},
-           {"worked", time(x.worked)},
-           x.samples == 0 ? fact{"waited"} : fact{"waited", time(x.mean_wait())},
-           {"reference", admin::actor_reference{std::string{x.kind}, x.number, node}.text()}}};
+  fact result{"actor",
+              x.id,
+              {{"kind", admin::released_name_of(x.kind)},
+               {"of", x.of},
+               {"waiting", x.waiting},
+               {"open", x.open},
+               {"handled", x.handled},
+               {"rate", x.rate},
+               {"age", std::chrono::microseconds{x.age}},
+               {"idle", std::chrono::microseconds{x.idle}},
+               {"memory", fact::bytes{x.bytes}},
+               {"worked", time(x.worked)},
+               x.samples == 0 ? fact{"waited"} : fact{"waited", time(x.mean_wait())},
+               {"reference", admin::actor_reference{std::string{x.kind}, x.number, node}.text()}}};
+  add_wait_facts(x.stuck, result.facts);
+  return result;
 }
 
 } // namespace
 
 measured_actors::measured_actors(std::vector<actor_info> now, const actors_count& before,
-                                 std::chrono::microseconds interval) {
+                                 std::chrono::microseconds interval, const wait_diagnosis& waits) {
   std::unordered_map<user_id, std::string> names;
   for (auto& x : now)
     if (x.kind == "session" && x.user)
@@ -87,6 +89,7 @@ measured_actors::measured_actors(std::vector<actor_info> now, const actors_count
     auto& x = all_.emplace_back(measured_actor{std::move(info)});
     if (auto at = names.find(x.user); at != names.end())
       x.of = at->second;
+    x.stuck = waits.of(x);
     if (auto at = before.of.find(x.who); at != before.of.end())
       measure_since(at->second, seconds, x);
     else if (x.age <= interval)
@@ -123,6 +126,17 @@ fact measured_actors::summary() const {
                                           {"wait-samples", sum.samples},
                                           {"waiting", sum.waiting},
                                           {"memory", sum.bytes}});
+  return result;
+}
+
+fact measured_actors::stuck() const {
+  std::map<std::string_view, size_t> causes;
+  for (auto& x : all_)
+    if (x.stuck)
+      ++causes[x.stuck->name];
+  fact result{"stuck"};
+  for (auto& [name, count] : causes)
+    result.facts.emplace_back(name, count);
   return result;
 }
 

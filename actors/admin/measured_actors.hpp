@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/admin/wait_diagnosis.hpp"
 #include "actors/admin_endpoint.hpp"
 #include "schema/admin.hpp"
 
@@ -14,6 +15,7 @@ struct measured_actor : actor_info {
   double worked = 0; ///< Microseconds per second.
   double waited = 0; ///< Microseconds, of all samples together.
   uint64_t samples = 0;
+  std::optional<wait_cause> stuck{};
 
   double mean_wait() const noexcept {
     return samples == 0 ? 0 : waited / static_cast<double>(samples);
@@ -24,13 +26,16 @@ struct measured_actor : actor_info {
 class measured_actors {
 public:
   measured_actors(std::vector<actor_info> now, const actors_count& before,
-                  std::chrono::microseconds interval);
+                  std::chrono::microseconds interval, const wait_diagnosis& waits);
 
   /// Returns `kinds`: the number of actors of each kind, by its released name.
   fact counts() const;
 
   /// Returns `summary`: the load of each kind. It has only numbers that nodes can add up.
   fact summary() const;
+
+  /// Returns `stuck`: the number of stuck actors, by the name of what they wait for.
+  fact stuck() const;
 
   /// Returns `actors`: the rows that are asked for, without their names.
   fact rows(const admin::list_workers& asked, node_id node) const;

@@ -2,6 +2,7 @@
 
 #include "actors/assertions.hpp"
 #include "actors/carry.hpp"
+#include "actors/chat/wait_tracker.hpp"
 #include "actors/trace.hpp"
 
 #include <algorithm>
@@ -64,6 +65,9 @@ struct resident_state {
       armed = never;
     if (is_traced())
       trace_event(name, id, x);
+    if constexpr (is_room)
+      if (waits.has_reads()) [[unlikely]]
+        waits.finish(x, core->open(), *self);
     step(std::move(x));
   }
 
@@ -73,6 +77,10 @@ struct resident_state {
     auto out = begin();
     auto now = now_of(self, *dir);
     follow_rules();
+    if constexpr (std::is_same_v<std::remove_cvref_t<Event>, committed>)
+      waits.finish(x, now.steady, *self);
+    else if constexpr (std::is_same_v<Event, rows>)
+      waits.finish(x, *self);
     auto was_well = !core->failed();
     auto slow = false;
     if constexpr (std::is_same_v<Event, inbox_event>)
@@ -92,6 +100,8 @@ struct resident_state {
   pointer self;
 
 private:
+  static constexpr bool is_room = std::is_same_v<typename Traits::event, room_event>;
+
   /// The shard fences this writer, and the next event loads the durable state again.
   void crash() {
     self->quit(caf::sec::runtime_error);
@@ -117,8 +127,10 @@ private:
   }
 
   void carry_out(actions&& out, moment now) {
-    for (auto& x : out.appends)
+    for (auto& x : out.appends) {
       x.sent_at = now.steady;
+      waits.add(x, *self);
+    }
     if constexpr (requires { core->is_unused(); })
       self->use_slow_lane(core->is_unused());
     else if (!out.tells.empty()) // A room must not outrun its crowd, whose mailboxes have no limit.
@@ -126,6 +138,8 @@ private:
     self->show(sizeof(*self) + core->footprint(), core->open());
     if (is_traced())
       trace_actions(name, id, out);
+    if (!out.loads.empty() || (is_room && !out.inboxes.empty())) [[unlikely]]
+      waits.add_reads(out, steady_now_of(self), *self);
     carry(self, *dir, as, std::move(out));
     auto& shard = dir->shard(shard_of(id));
     if (core->failed() || core->idle(now)) {
@@ -143,6 +157,7 @@ private:
   uint64_t settings_seen = 0;
   uint64_t reads_settings_in = 0; ///< This epoch, until it has.
   std::chrono::microseconds armed = never;
+  wait_tracker waits;
   std::optional<typename Traits::core> core; ///< Last, so that its cold end is not prefetched.
 };
 

@@ -195,20 +195,25 @@ shard_report shard_state::report() const {
           static_cast<uint32_t>(inboxes_awake())};
 }
 
-actors_report shard_state::show_actors() {
+actors_report shard_state::show_actors(const ask_actors& which) {
   actors_report result;
-  result.items.reserve(rooms_awake() + inboxes_awake() + 1);
-  core->awake_rooms().for_each([&result](conversation_id id, const auto& x) {
-    if (x.who)
-      result.items.push_back(info_of("room", x.who, in_hex(id), x.who->id()));
+  if (which.is_for_all())
+    result.items.reserve(rooms_awake() + inboxes_awake() + 1);
+  auto add = [this, &result](std::string_view kind, auto id, const auto& who) -> actor_info& {
+    auto& added = result.items.emplace_back(info_of(kind, who, in_hex(id), who->id()));
+    if (added.wait.shards == 0)
+      added.wait.shards = actor_wait::bit_of(host.id);
+    return added;
+  };
+  core->awake_rooms().for_each([&](conversation_id id, const auto& x) {
+    if (x.who && (which.is_for_all() || id == which.room))
+      add("room", id, x.who);
   });
-  core->awake_inboxes().for_each([&result](user_id id, const auto& x) {
-    if (!x.who)
-      return;
-    auto& added = result.items.emplace_back(info_of("inbox", x.who, in_hex(id), x.who->id()));
-    added.user = id;
+  core->awake_inboxes().for_each([&](user_id id, const auto& x) {
+    if (x.who && (which.is_for_all() || id == which.user))
+      add("inbox", id, x.who).user = id;
   });
-  if (core->relay())
+  if (core->relay() && which.is_for_all())
     result.items.push_back(info_of("outbox_relay", core->relay(),
                                    "shard " + std::to_string(host.id.value), host.id.value));
   return result;
@@ -239,7 +244,7 @@ shard_actor::behavior_type shard(self_of<shard_actor, shard_state> self, shard_i
     [](auto self, const fenced& x) { self->state.handle(x); },
     [](auto self, const rows& x) { self->state.handle(x); },
     [](auto self, const ask_report&) { answer_query(self, self->state.report()); },
-    [](auto self, const ask_actors&) { answer_query(self, self->state.show_actors()); },
+    [](auto self, const ask_actors& x) { answer_query(self, self->state.show_actors(x)); },
     [](auto self, const command& x) {
       answer_query(self, outcome{x.ticket, ec::none, self->state.core->describe()});
     });

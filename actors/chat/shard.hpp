@@ -95,7 +95,7 @@ struct shard_state {
   void crashed(const caf::actor_addr& who);
 
   shard_report report() const;
-  actors_report show_actors();
+  actors_report show_actors(const ask_actors& which);
 
   /// Rooms and inboxes that are awake.
   size_t rooms_awake() const noexcept {

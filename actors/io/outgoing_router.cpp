@@ -85,8 +85,13 @@ void outgoing_router_state::drain_all() {
   tell_everybody(drain{});
 }
 
-actors_report outgoing_router_state::show_sessions() const {
+actors_report outgoing_router_state::show_sessions(const ask_actors& which) const {
   actors_report result;
+  if (!which.is_for_all()) {
+    if (auto session = thread_->sessions.find(which.session))
+      result.items.push_back(session->sink->show());
+    return result;
+  }
   result.items.reserve(thread_->sessions.size());
   thread_->sessions.for_each(
     [&result](auto& session) { result.items.push_back(session.sink->show()); });
@@ -107,7 +112,7 @@ outgoing_router(broker_of<outgoing_router_actor, outgoing_router_state> self, di
     self, [](auto self, caf::unit_t) { self->state.empty_queue(); },
     [](auto self, tick) { self->state.tick_next_share(); },
     [](auto self, const unsure& x) { self->state.tell_all(x); },
-    [](auto self, ask_actors) { answer_query(self, self->state.show_sessions()); },
+    [](auto self, const ask_actors& x) { answer_query(self, self->state.show_sessions(x)); },
     [](auto self, const ask_session& x) { answer_query(self, self->state.show(x)); },
     [](auto self, drain) { self->state.drain_all(); });
 }

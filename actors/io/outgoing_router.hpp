@@ -30,7 +30,7 @@ struct outgoing_router_state {
   void tick_next_share();
   void tell_all(const unsure& x);
   void drain_all();
-  actors_report show_sessions() const;
+  actors_report show_sessions(const ask_actors& which) const;
   outcome show(const ask_session& x) const;
 
   outgoing_router_actor::broker_pointer self;

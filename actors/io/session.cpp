@@ -374,6 +374,8 @@ actor_info session_state::show() const {
   result.user = core->who().user;
   result.waiting = core->on_their_way();
   result.open = core->credit().size();
+  if (auto oldest = core->credit().oldest_timed())
+    result.wait = {oldest->second, actor_wait::bit_of(oldest->first)};
   result.bytes = sizeof(*this) + sizeof(observed<session_actor::broker_base>) + core->footprint()
                  + (web_ ? sizeof(*web_) : 0) + (unsent_ == nullptr ? 0 : unsent_->capacity());
   return result;

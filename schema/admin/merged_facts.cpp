@@ -21,7 +21,10 @@ void combine(fact& sum, const fact& more) {
   if (left == nullptr || right == nullptr)
     return;
   auto is_lowest = sum.name == "parley_ready" || sum.name.starts_with("parley_store_free_");
-  *left = is_lowest ? std::min(*left, *right) : *left + *right;
+  auto is_highest = sum.name.ends_with("_oldest_seconds");
+  *left = is_lowest    ? std::min(*left, *right)
+          : is_highest ? std::max(*left, *right)
+                       : *left + *right;
 }
 
 void add_up(facts& sums, facts more) {

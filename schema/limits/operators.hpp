@@ -60,6 +60,9 @@ inline constexpr size_t trace_rules = 16;
 /// reported as silent; well before whoever asks the node gives up.
 inline constexpr auto report_within = 2s;
 
+/// An actor or a request counts as stuck after waiting so long. A commit takes milliseconds.
+inline constexpr auto stuck_after = 1s;
+
 /// A wrong admin key is answered after this.
 inline constexpr auto admin_refusal_after = 1s;
 

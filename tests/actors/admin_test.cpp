@@ -157,13 +157,13 @@ BOOST_AUTO_TEST_CASE(counts_what_is_unanswered) {
   auto ada = log_in("ada", import("ada"));
   auto bytes = wire::encode(wire::client_frame{3, text("ada", 1, "hello")});
   network.virtual_send(ada, {bytes.bytes().begin(), bytes.bytes().end()}); // And nobody runs.
-  BOOST_TEST(dir->requests_unanswered == 1u);
+  BOOST_TEST(dir->requests_unanswered.size() == 1u);
   run();
-  BOOST_TEST(dir->requests_unanswered == 0u);
+  BOOST_TEST(dir->requests_unanswered.size() == 0u);
   network.virtual_send(ada, {bytes.bytes().begin(), bytes.bytes().end()});
   std::string_view nonsense = "\xff\xff\xff\xff";
   network.virtual_send(ada, {nonsense.begin(), nonsense.end()}); // It is closed.
-  BOOST_TEST(dir->requests_unanswered == 0u);
+  BOOST_TEST(dir->requests_unanswered.size() == 0u);
 }
 
 BOOST_AUTO_TEST_CASE(a_shard_that_does_not_report_is_silent_and_holds_nobody_up) {

@@ -19,12 +19,15 @@ bool request_credit::take(const request& x, shard_id shard, time now) {
               || (row.moves_piece && over(node_.pieces_used, limits::node_piece_bytes));
   if (full)
     return false;
-  unanswered_.push_back({x.number, static_cast<uint32_t>(bytes), shard, row.moves_piece, now});
+  auto slot = std::holds_alternative<wire::pull>(x.body) ? unanswered_requests::untimed
+                                                         : unanswered_requests::slot_at(now);
+  unanswered_.push_back(
+    {x.number, static_cast<uint32_t>(bytes), shard, row.moves_piece, slot, now});
   bytes_ += bytes;
   node_.credit_used += static_cast<int64_t>(bytes);
   if (row.moves_piece)
     node_.pieces_used += static_cast<int64_t>(bytes);
-  ++node_.requests_unanswered;
+  node_.requests_unanswered.add(slot);
   return true;
 }
 
@@ -38,7 +41,7 @@ std::optional<request_credit::time> request_credit::give_back(uint64_t number) {
   node_.credit_used -= at->bytes;
   if (at->piece)
     node_.pieces_used -= at->bytes;
-  --node_.requests_unanswered;
+  node_.requests_unanswered.remove(at->counted_in);
   unanswered_.erase(at);
   return asked_at;
 }
@@ -50,6 +53,14 @@ void request_credit::give_all_back() {
 
 bool request_credit::used_up() const noexcept {
   return unanswered_.size() >= limits::credit_sends;
+}
+
+std::optional<std::pair<shard_id, request_credit::time>>
+request_credit::oldest_timed() const noexcept {
+  for (auto& x : unanswered_)
+    if (x.counted_in != unanswered_requests::untimed)
+      return std::pair{x.shard, x.asked_at};
+  return std::nullopt;
 }
 
 template <class Is>

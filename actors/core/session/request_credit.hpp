@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace parley::core {
@@ -56,6 +57,9 @@ public:
     return unanswered_.front().asked_at;
   }
 
+  /// Returns the shard and the time of the oldest request that does not wait on purpose.
+  std::optional<std::pair<shard_id, time>> oldest_timed() const noexcept;
+
   /// Those that one of these shards was to answer, or that were asked before `time`.
   std::vector<uint64_t> of(const unsure& x) const;
   std::vector<uint64_t> of(shard_id x) const;
@@ -67,6 +71,7 @@ private:
     uint32_t bytes;
     shard_id shard;
     bool piece; ///< Of a file.
+    unanswered_requests::slot counted_in;
     time asked_at;
   };
 

@@ -4,6 +4,7 @@
 #include "actors/core/session/name_misses.hpp"
 #include "actors/core/session/reserved_names.hpp"
 #include "actors/core/session/trusted_logins.hpp"
+#include "actors/core/session/unanswered_requests.hpp"
 #include "actors/core/session/user_rates.hpp"
 #include "actors/core/telemetry/meters.hpp"
 #include "schema/error.hpp"
@@ -24,7 +25,7 @@ namespace parley::core {
 struct session_commons {
   /// Requests that were accepted and have no answer yet, and their bytes; and those of pieces of
   /// files among them.
-  std::atomic<size_t> requests_unanswered{0};
+  unanswered_requests requests_unanswered;
   std::atomic<int64_t> credit_used{0};
   std::atomic<int64_t> pieces_used{0};
 

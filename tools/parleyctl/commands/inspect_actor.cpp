@@ -56,6 +56,10 @@ std::string actor_lines(const fact& row, const fact& state, size_t width) {
     shown.facts.insert(shown.facts.begin() + 1, {"conversation", admin::text_in_row(row, "of")});
   else if (kind == "session")
     shown.facts.insert(shown.facts.begin() + 1, {"session", row.value});
+  if (find_fact(state.facts, "waits-for") == nullptr)
+    for (auto name : {"waits-for", "stuck"})
+      if (auto found = find_fact(row.facts, name))
+        shown.facts.push_back(*found);
   for (auto& x : shown.facts)
     if (std::holds_alternative<std::monostate>(x.value))
       x.value = std::string{"-"};

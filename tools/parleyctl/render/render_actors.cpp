@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -59,6 +60,24 @@ struct kind_load {
   }
 };
 
+/// Names the causes with the most stuck actors first.
+std::string stuck_line(const facts& answer) {
+  constexpr size_t most_causes = 4;
+  auto& found = facts_below(answer, "stuck");
+  auto causes = found;
+  std::ranges::stable_sort(causes, std::greater{},
+                           [&found](const fact& x) { return number_in(found, x.name); });
+  std::string result;
+  for (auto& x : std::span{causes}.first(std::min(causes.size(), most_causes))) {
+    std::ranges::replace(x.name, '-', ' ');
+    result +=
+      (result.empty() ? "stuck actors wait for: " : ", ") + x.name + " (" + in_words(x.value) + ")";
+  }
+  if (causes.size() > most_causes)
+    result += ", and " + std::to_string(causes.size() - most_causes) + " more";
+  return result.empty() ? result : result + "\n";
+}
+
 } // namespace
 
 std::string summary_lines(const facts& answer, const admin::list_workers& asked, size_t width,
@@ -78,7 +97,8 @@ std::string summary_lines(const facts& answer, const admin::list_workers& asked,
     else
       others += (others.empty() ? "" : ", ") + x.name + " " + in_words(x.count);
   auto label = rows.empty() ? "kinds: " : rows.size() < most_rows ? "idle: " : "others: ";
-  return facts_table(rows, width) + (others.empty() ? "" : label + others + "\n");
+  return facts_table(rows, width) + (others.empty() ? "" : label + others + "\n")
+         + stuck_line(answer);
 }
 
 fact shown_actor(const fact& row) {

@@ -90,6 +90,13 @@ double top_view::refused() const {
   return before_.empty() ? 0 : std::max(result, 0.0) / seconds_;
 }
 
+uint64_t top_view::unfinished_us(std::string_view stage) const {
+  auto gauge = stage == "sync"     ? "parley_journal_oldest_seconds"
+               : stage == "answer" ? "parley_requests_oldest_seconds"
+                                   : "";
+  return static_cast<uint64_t>(number_in(now_, gauge) * 1e6);
+}
+
 std::vector<top_view::stage_times> top_view::stages() const {
   std::vector<stage_times> result;
   auto& earlier = facts_below(before_, stage_figure);
@@ -100,7 +107,7 @@ std::vector<top_view::stage_times> top_view::stages() const {
        std::max(number_in(facts_below(now_, stage_figure), x.name) - number_in(earlier, x.name),
                 0.0)
          / seconds_,
-       percentile(x.facts, last, 0.5), percentile(x.facts, last, 0.99)});
+       percentile(x.facts, last, 0.5), percentile(x.facts, last, 0.99), unfinished_us(x.name)});
   }
   return result;
 }
@@ -126,9 +133,10 @@ std::vector<std::string> top_view::head(const admin::list_workers& asked, size_t
            with_commas(rate("parley_messages_stored_total")).c_str(),
            with_commas(rate("parley_messages_pushed_total")).c_str(),
            with_commas(rate("parley_messages_pushed_again_total")).c_str()),
-    format("requests %s/s  refused %s/s  logins %s/s",
+    format("requests %s/s  refused %s/s  logins %s/s  stuck %s",
            with_commas(rate("parley_requests_total")).c_str(), with_commas(refused()).c_str(),
-           with_commas(rate("parley_logins_total")).c_str()),
+           with_commas(rate("parley_logins_total")).c_str(),
+           with_commas(number("parley_requests_stuck")).c_str()),
     format("journal %.0f/s of %.1f, %s waiting", batches, batches == 0 ? 0 : appends / batches,
            with_commas(number("parley_journal_waiting")).c_str()),
     format("cpu %.0f%%  memory %s  files %.0f of %.0f  disk %s free",
@@ -144,11 +152,12 @@ std::vector<std::string> top_view::head(const admin::list_workers& asked, size_t
 
 /// It has a column for each stage, which leaves most of a small terminal to the actors.
 std::vector<std::string> top_view::stage_table() const {
-  std::vector<std::string> result{"STAGE     ", "per second", "p50       ", "p99       "};
+  std::vector<std::string> result{"STAGE     ", "per second", "p50       ", "p99       ",
+                                  "unfinished"};
   for (auto& x : stages()) {
     auto line = result.begin();
-    for (auto& cell :
-         {std::string{x.name}, with_commas(x.per_second), in_ms(x.p50_us), in_ms(x.p99_us)})
+    for (auto& cell : {std::string{x.name}, with_commas(x.per_second), in_ms(x.p50_us),
+                       in_ms(x.p99_us), x.unfinished_us == 0 ? "-" : in_ms(x.unfinished_us)})
       *line++ += format(" %8s", cell.c_str());
   }
   return result;
@@ -169,8 +178,11 @@ nlohmann::json top_view::json() const {
   auto result = facts_json(workers_);
   auto& stages_now = result["stages"] = nlohmann::json::object();
   for (auto& x : stages())
-    stages_now[std::string{x.name}] = {
-      {"per_second", x.per_second}, {"p50_us", x.p50_us}, {"p99_us", x.p99_us}};
+    stages_now[std::string{x.name}] = {{"per_second", x.per_second},
+                                       {"p50_us", x.p50_us},
+                                       {"p99_us", x.p99_us},
+                                       {"unfinished_us", x.unfinished_us}};
+  result["stuck_requests"] = std::llround(number_in(now_, "parley_requests_stuck"));
   auto& rates = result["per_second"] = nlohmann::json::object();
   for (auto& x : now_)
     if (x.name.ends_with("_total") && x.facts.empty())

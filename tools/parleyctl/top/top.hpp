@@ -45,10 +45,12 @@ private:
     double per_second = 0;
     uint64_t p50_us = 0;
     uint64_t p99_us = 0;
+    uint64_t unfinished_us = 0; ///< The age of the oldest work that is still in the stage.
   };
 
   double rate(std::string_view counter) const;
   double refused() const;
+  uint64_t unfinished_us(std::string_view stage) const;
   std::vector<stage_times> stages() const;
   std::vector<std::string> stage_table() const;
 

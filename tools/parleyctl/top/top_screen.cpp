@@ -259,7 +259,7 @@ private:
       refresh();
       return;
     }
-    constexpr auto fixed_lines = 15; // The kinds get a third of the others, the actors the rest.
+    constexpr auto fixed_lines = 16; // The kinds get a third of the others, the actors the rest.
     auto asked = source_.chosen();
     auto columns = static_cast<size_t>(COLS);
     auto kinds = static_cast<size_t>(std::max((LINES - fixed_lines) / 3, 1));

@@ -39,6 +39,16 @@ test("a slow disk is named, and not the stages that wait for it", () => {
   assert.equal(slowestStage([quick]).slow, false);
 });
 
+test("work that has not finished is slow, though no histogram has it", () => {
+  const quick = sample(1, { sync: 1e3 });
+  const waiting = sample(1, { sync: 1e3 }, { parley_requests_oldest_seconds: 9, parley_requests_stuck: 40 });
+  const hung = sample(2, {}, { parley_journal_oldest_seconds: 8 });
+  assert.match(slowestStage([waiting]).text, /is answer on node 1: a request has not finished for 9.* requests: 40/);
+  assert.match(slowestStage([waiting, hung]).text, /is sync on node 2: a write has not finished for 8/);
+  assert.equal(slowestStage([hung]).slow, true);
+  assert.equal(slowestStage([waiting, quick]).slow, false);
+});
+
 test("the time until a disk is full needs five minutes of samples", () => {
   const at = (time: number, freeBytes: number) => ({ ...sample(1, {}), time, freeBytes });
   assert.equal(timeUntilFull([at(0, 110), at(300e6, 100)]), 3000e6);

@@ -45,12 +45,28 @@ BOOST_AUTO_TEST_CASE(the_node_gets_back_what_a_connection_had) {
   take(2, 8, wire::put_file{});
   BOOST_TEST(node.credit_used == 24);
   BOOST_TEST(node.pieces_used == 8);
-  BOOST_TEST(node.requests_unanswered == 2u);
+  BOOST_TEST(node.requests_unanswered.size() == 2u);
   BOOST_TEST(!credit.give_back(7).has_value());
   credit.give_all_back();
   BOOST_TEST(node.credit_used == 0);
   BOOST_TEST(node.pieces_used == 0);
-  BOOST_TEST(node.requests_unanswered == 0u);
+  BOOST_TEST(node.requests_unanswered.size() == 0u);
+}
+
+BOOST_AUTO_TEST_CASE(a_request_is_stuck_after_a_second_unless_it_pulls_a_feed) {
+  take(1, 8, wire::pull{});
+  BOOST_TEST(!credit.oldest_timed().has_value());
+  take(2);
+  BOOST_TEST(node.requests_unanswered.stuck(1h - 1s).count == 0u);
+  BOOST_TEST(node.requests_unanswered.stuck(1h + 999ms).count == 0u);
+  for (auto age : {2s, 15s, 25s}) {
+    auto stuck = node.requests_unanswered.stuck(1h + age);
+    BOOST_TEST(stuck.count == 1u);
+    BOOST_TEST((stuck.oldest <= age && stuck.oldest > age - 300ms));
+  }
+  credit.give_back(2);
+  BOOST_TEST(node.requests_unanswered.stuck(1h + 2s).count == 0u);
+  BOOST_TEST(node.requests_unanswered.size() == 1u);
 }
 
 BOOST_AUTO_TEST_CASE(when_others_use_up_the_node_nothing_is_taken) {

@@ -27,6 +27,9 @@ export interface Sample {
   /** The growth of each counter. Labels follow its name after a blank. */
   grown: Record<string, number>;
   stages: Partial<Record<Stage, Histogram>>;
+  /** The age in microseconds of the oldest work that is still in a stage. Histograms have only finished work. */
+  unfinished: Partial<Record<Stage, number>>;
+  stuckRequests: number;
   connections: number;
   freeBytes: number;
 }
@@ -69,6 +72,11 @@ export function sampleBetween(node: number, before: Reading, after: Reading): Sa
     seconds: (after.time - before.time) / 1e6,
     grown,
     stages: Object.fromEntries(histograms.filter(([, histogram]) => histogram.at(-1)?.[1])),
+    unfinished: {
+      sync: total(after.figures.parley_journal_oldest_seconds) * 1e6,
+      answer: total(after.figures.parley_requests_oldest_seconds) * 1e6,
+    },
+    stuckRequests: total(after.figures.parley_requests_stuck),
     connections: total(after.figures.parley_connections),
     freeBytes: total(after.figures.parley_store_free_bytes),
   };
@@ -92,6 +100,10 @@ export function perSecond(samples: Sample[], name: RegExp): number {
 
 export function connections(samples: Sample[]): number {
   return sum(byNode(samples).map(own => own.at(-1)!.connections));
+}
+
+export function stuckRequests(samples: Sample[]): number {
+  return sum(byNode(samples).map(own => own.at(-1)!.stuckRequests));
 }
 
 /** Interpolates within a bucket, as Prometheus does. Returns nothing if no message has passed the stage. */

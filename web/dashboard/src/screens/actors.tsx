@@ -20,7 +20,7 @@ type Measure = keyof typeof measures;
 
 /** Nodes of earlier releases have no `reference`, `name`, `worked` and `waited`. */
 type Actor = Partial<Record<Measure, number | null>> &
-  { actor: string; kind: string; of: string; node?: number; reference?: string; name?: string };
+  { actor: string; kind: string; of: string; node?: number; reference?: string; name?: string; waits_for?: string };
 
 /** Shows a dash for what is not measured, which for memory is 0. */
 function measured(x: Actor, name: Measure): string {
@@ -56,6 +56,7 @@ function AllActors({ query: { kind, of, sort = "rate" } }: Route) {
         const href = hrefOfActor(x, x.node ?? node!);
         return href ? <a href={href}>{x.name || x.of || x.kind}</a> : x.of;
       } },
+      ...actors.some(x => x.waits_for) ? [{ title: "Waits for", cell: (x: Actor) => x.waits_for ?? "" }] : [],
       ...Object.keys(measures).map(name => ({
         title: inWords(name), cell: (x: Actor) => measured(x, name as Measure), number: true,
         sortAt: hrefWith({ sort: name }), sorted: name === sort,
