@@ -2850,6 +2850,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     scheduled @0 :List(Scheduled);
     next @1 :Data $sparse $optional;
     # The `page` of the next request. A page that has it may be short or empty.
+    partial @2 :Bool $optional;
+    # A part of the cluster is unavailable. Its conversations are left for the last pages.
   }
 
   struct FoundAll {
@@ -2859,6 +2861,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     next @1 :Data $sparse $optional;
     # The `page` of the next request. A page that has it may be short or empty.
     people @2 :List(UserProfile) $sparse $optional;
+    partial @3 :Bool $optional;
+    # A part of the cluster is unavailable. Its conversations are left for the last pages.
   }
 
   struct UnreadThreadsPage {
@@ -2866,6 +2870,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     threads @0 :List(Thread);
     next @1 :Data $sparse $optional;
     # The `page` of the next request. A page that has it may be short or empty.
+    partial @2 :Bool $optional;
+    # A part of the cluster is unavailable. Its conversations are left for the last pages.
   }
 
   struct ActiveRooms {
@@ -3527,6 +3533,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Further changes follow behind `cursor`.
     tooOld @11 :Bool $optional;
     # The node cannot tell what has changed since that cursor. This is the first page of the list.
+    partial @12 :Bool $optional;
+    # A part of the cluster is unavailable. The rows of its conversations may be out of date and
+    # lack their last message, so the order, the filters and the totals may be wrong, too.
   }
 
   struct HistoryPage {

@@ -112,6 +112,18 @@ constexpr shard_id shard_of(wide_id<Tag> x) noexcept {
   return {static_cast<uint8_t>(x.high >> 58)};
 }
 
+/// A set of shards: bit n stands for shard n.
+using shard_mask = uint64_t;
+
+constexpr shard_mask mask_of(shard_id x) noexcept {
+  return shard_mask{1} << x.value;
+}
+
+template <class Tag>
+constexpr bool is_in(shard_mask shards, wide_id<Tag> x) noexcept {
+  return (shards & mask_of(shard_of(x))) != 0;
+}
+
 /// Place of a message in its conversation: 1, 2, 3 ... without a gap.
 using seq_t = uint64_t;
 

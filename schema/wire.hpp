@@ -1889,6 +1889,7 @@ struct conversations_page {
   std::vector<conversation_id> removed{};
   bool more_changes = false;
   bool too_old = false;
+  bool partial = false;
 };
 
 struct history_page {
@@ -2325,6 +2326,7 @@ struct scheduled {
 struct scheduled_page {
   std::vector<wire::scheduled> scheduled{};
   std::string_view next{};
+  bool partial = false;
 };
 
 struct reminder {
@@ -2349,11 +2351,13 @@ struct found_all {
   std::vector<std::string_view> records{}; ///< Newest first.
   std::string_view next{};
   std::vector<user_profile> people{};
+  bool partial = false;
 };
 
 struct unread_threads_page {
   std::vector<thread> threads{};
   std::string_view next{};
+  bool partial = false;
 };
 
 struct active_rooms {

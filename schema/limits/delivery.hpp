@@ -106,6 +106,11 @@ inline constexpr size_t rests_at_once = 256;
 /// it can miss typing indicators, receipts and signals.
 inline constexpr auto subscribe_within = 2s;
 
+/// In a cluster, a shard that leaves an inbox without a head for `absent_after` is absent: lists
+/// and logins go on without it. That is longer than an election. The inbox then probes the shard.
+inline constexpr auto absent_after = 2s;
+inline constexpr auto probe_absent_every = 500ms;
+
 /// A list's cursor is too old once more than this many conversations were removed behind it.
 inline constexpr size_t removals_kept = 64;
 

@@ -56,6 +56,7 @@ struct rows {
   uint64_t token = 0;
   ec code = ec::none;
   std::vector<std::vector<row>> results;
+  shard_mask absent = 0; ///< Of a `partial` load: the results of these shards are empty.
 };
 
 frame encode(const read_request& x);

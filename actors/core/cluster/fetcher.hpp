@@ -31,7 +31,8 @@ struct fetcher_actions {
 /// Loads what is not all on this node: splits a load by group, asks history for
 /// what is here and the leaders for the rest, and puts the parts together. Whom
 /// it asks may not lead any more, or not yet: then it asks again. What does not
-/// come within limits::fetch_within is answered with `retry`.
+/// come within limits::fetch_within is answered with `retry`, or left out of a `partial` load.
+/// Such a load does not wait for a shard that has had no leader for that long.
 class fetcher {
 public:
   using time = std::chrono::microseconds;
@@ -47,26 +48,34 @@ public:
   void tick(time now, fetcher_actions& out);
 
 private:
-  struct fetch {
-    rows result;
-    size_t missing = 0; ///< Parts.
-    time until{};
-  };
+  enum class progress : uint8_t { unasked, asked, done };
 
   /// Those queries of a fetch that are about one group.
   struct part {
-    fetch_ticket fetch = 0;
-    load what;
-    std::vector<size_t> places; ///< Of its queries in the fetch.
-    bool asked = false;         ///< And not refused.
+    group_id group;
+    std::vector<size_t> places{}; ///< Of its queries in the fetch.
+    progress state = progress::unasked;
   };
 
-  void ask(part& x, fetcher_actions& out) const;
-  void end(fetch_ticket ticket, ec code, fetcher_actions& out);
+  struct fetch {
+    fetch_ticket ticket = 0;
+    uint64_t token = 0; ///< The tokens of its parts follow this one.
+    load what;
+    rows result;
+    std::vector<part> parts{};
+    time until{};
+  };
+
+  fetch* find(uint64_t token);
+  void ask(fetch& whole, part& x, fetcher_actions& out);
+  bool is_down(group_id group, time now);
+  void leave_out(fetch& whole, part& x);
+  void end_if_done(fetch& x, fetcher_actions& out);
+  void end(fetch& x, ec code, fetcher_actions& out);
 
   std::function<row_place(group_id)> place_of_;
-  std::map<fetch_ticket, fetch> fetches_;
-  std::map<uint64_t, part> parts_; ///< By token.
+  std::map<uint64_t, fetch> fetches_; ///< By token.
+  std::map<group_id, time> leaderless_since_;
   uint64_t tokens_ = 0;
 };
 

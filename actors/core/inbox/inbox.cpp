@@ -33,9 +33,11 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       presence_(state_, io_), heads_(state_, [this](conversation_id x) { head_known(x); }),
       cursors_(state_, io_, sessions_, pushes_), receipts_(state_, presence_),
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
-      store_(state_, io_, heads_, [this] { list_loaded(); }), index_(state_, io_, store_),
-      counter_(state_, io_, presence_), rests_(state_, io_, heads_, store_, index_, counter_,
-                                               cursors_, receipts_, presence_, pushes_),
+      store_(state_, io_, heads_, [this] { list_loaded(); }),
+      probe_(state_, io_, [this](shard_mask x) { shards_returned(x); }),
+      index_(state_, io_, store_), counter_(state_, io_, presence_),
+      rests_(state_, io_, heads_, store_, index_, counter_, cursors_, receipts_, presence_,
+             pushes_),
       list_(state_, io_, heads_, store_, counter_, rests_, pushes_),
       conversations_(state_, io_, heads_, store_, counter_, list_, receipts_, presence_, pushes_),
       contacts_(state_, io_, presence_),
@@ -430,8 +432,10 @@ void inbox::on(const tick& x) {
   if (failed() || !loaded_)
     return;
   heads_.tick();
+  if (state_.list.absent.all() != 0)
+    delivery_.seed_new_devices();
   rests_.tick();
-  store_.tick();
+  probe_.tick();
   list_.tick();
   if (system_)
     system_->tenant.tick();
@@ -448,7 +452,7 @@ void inbox::on(const tick& x) {
 std::chrono::microseconds inbox::next_deadline() const {
   if (end_.has_begun())
     return never;
-  return earliest(system_ ? system_->tenant.deadline() : never, store_.deadline(), list_.deadline(),
+  return earliest(system_ ? system_->tenant.deadline() : never, probe_.deadline(), list_.deadline(),
                   heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
                   presence_.deadline(), delivery_.deadline(), rests_.deadline(), pushes_.deadline(),
                   state_.devices.empty() ? passivation_at() : contacts_.deadline());

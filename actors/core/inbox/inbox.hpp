@@ -9,6 +9,7 @@
 #include "actors/core/inbox/erasing/unlisted_limit.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
+#include "actors/core/inbox/list/absence_probe.hpp"
 #include "actors/core/inbox/list/conversation_heads.hpp"
 #include "actors/core/inbox/list/conversation_requests.hpp"
 #include "actors/core/inbox/listing.hpp"
@@ -246,6 +247,7 @@ private:
 
   // The conversation list (inbox_memberships.cpp).
   void head_known(conversation_id id);
+  void shards_returned(shard_mask shards);
   void tell_state(conversation_id id);
   void activate_for_devices(conversation_id id);
   void with_oldest(record::list_place among, void (inbox::*use)(conversation_id));
@@ -285,6 +287,7 @@ private:
   receipt_queue receipts_;
   delivery delivery_;
   list_store store_;
+  absence_probe probe_;
   index_writer index_;
   unread_counter counter_;
   conversation_rests rests_;

@@ -39,6 +39,16 @@ void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(con
   state_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
 }
 
+void inbox_io::load_partial(std::vector<query> queries, bool latest,
+                            std::function<void(const rows&)> then) {
+  auto take = [this, then = std::move(then)](const rows& found) {
+    state_.list.absent.add(found.absent);
+    then(found);
+  };
+  load_elsewhere(std::move(queries), std::move(take), latest);
+  state_.out->loads.back().partial = true;
+}
+
 void inbox_io::learn_settings(std::function<void(ec)> then) {
   auto learn = [this, then = std::move(then)](const rows& found) {
     if (found.code != ec::none)

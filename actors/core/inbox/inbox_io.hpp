@@ -34,6 +34,9 @@ public:
   void load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then,
                       bool latest = false);
 
+  /// The same, but shards that do not answer become absent, and their results are empty.
+  void load_partial(std::vector<query> queries, bool latest, std::function<void(const rows&)> then);
+
   /// Reads the cluster's settings from shard 0, for a request that names something which this node
   /// may not have heard of yet. If that fails, `then` gets `retry`.
   void learn_settings(std::function<void(ec)> then);

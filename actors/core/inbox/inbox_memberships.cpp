@@ -279,6 +279,19 @@ void inbox::on(const head& x) {
   heads_.settle(x.conversation);
 }
 
+/// Devices get the messages and the rows that they have missed.
+void inbox::shards_returned(shard_mask shards) {
+  heads_.resume_shards(shards);
+  if (state_.devices.empty())
+    return;
+  store_.read_notes(shards);
+  store_.when_loaded([this, shards] {
+    for (auto& [id, x] : state_.list)
+      if (is_in(shards, id))
+        list_.push_soon(id);
+  });
+}
+
 /// What waited for the head goes on.
 void inbox::head_known(conversation_id id) {
   tell_state(id);

@@ -128,6 +128,9 @@ struct load {
   /// The leader reads its own group without asking a majority whether it still leads. The rows are
   /// then as good as the reader's memory: an answer from them must wait for an append.
   bool unconfirmed = false;
+
+  /// A shard that does not answer is reported in `rows::absent`, and does not fail the load.
+  bool partial = false;
 };
 
 // -- to a room -----------------------------------------------------------------------

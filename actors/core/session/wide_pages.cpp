@@ -111,6 +111,7 @@ frame merge_pages(const request& asked, wide_cursor cursor, const std::vector<fr
   auto with_next = [&](auto page) {
     auto next = cursor.next();
     page.next = next;
+    page.partial = cursor.postponed != 0;
     return wire::encode_answer(asked.number, std::move(page));
   };
   if (auto search = std::get_if<wire::search_all>(&asked.body))

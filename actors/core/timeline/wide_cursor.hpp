@@ -18,13 +18,21 @@ struct activity_place {
   }
 };
 
-/// The `page` of a request that spans conversations.
+/// The `page` of a request that spans conversations. The pages make one pass over them. If shards
+/// are absent when it begins, a further pass follows for those.
 struct wide_cursor {
   /// The conversations behind this place were not looked at. Its time is 0 if there are none.
   activity_place after{};
 
   /// The conversations before it that have more to give, each before its seq, or from its head on.
   std::vector<wire::cursor> open{};
+
+  shard_mask shards = UINT64_MAX; ///< Those of this pass.
+  shard_mask postponed = 0;       ///< Those of the next pass.
+
+  bool begins_pass() const noexcept {
+    return after.active == INT64_MAX;
+  }
 
   /// Empty bytes stand for the first page. Returns nothing for bytes that are no cursor.
   static std::optional<wide_cursor> from(std::string_view bytes);
@@ -33,7 +41,9 @@ struct wide_cursor {
 
   /// Returns the `next` of an answer, which is empty at the end.
   std::string next() const {
-    return after.active == 0 && open.empty() ? "" : bytes();
+    if (after.active != 0 || !open.empty())
+      return bytes();
+    return postponed == 0 ? "" : wide_cursor{.shards = postponed}.bytes();
   }
 };
 

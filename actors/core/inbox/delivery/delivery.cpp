@@ -41,7 +41,7 @@ delivery::delivery(inbox_state& state, inbox_io& io, presence& people, conversat
 }
 
 void delivery::begin(online_device& x) {
-  if (!x.seeded && state_.list.heads_known())
+  if (!x.seeded && state_.list.present_heads_known())
     seed(x);
   if (state_.list.known_heads() == 0)
     return;
@@ -55,7 +55,7 @@ void delivery::begin(online_device& x) {
 
 void delivery::seed_new_devices() {
   for (auto& to : state_.devices)
-    if (to.cursors_loaded && !to.seeded && state_.list.heads_known())
+    if (to.cursors_loaded && !to.seeded && state_.list.present_heads_known())
       seed(to);
 }
 
@@ -353,7 +353,8 @@ void delivery::go_back(online_device& to, const std::vector<conversation_id>& lo
   }
 }
 
-/// A device that was never seen starts at the heads and pulls what is older.
+/// A device that was never seen starts at the heads and pulls what is older. In an absent shard it
+/// may start earlier, so that it misses nothing.
 void delivery::seed(online_device& x) {
   auto stored = state_.known_device(x.id);
   if (stored == nullptr || std::exchange(x.is_seeding, true))
@@ -362,7 +363,7 @@ void delivery::seed(online_device& x) {
   for (auto& [id, known] : state_.list) {
     if (x.conversations.contains(id))
       continue;
-    auto seq = known.visible_head();
+    auto seq = known.head_known ? known.visible_head() : known.least_head();
     auto& told = x.conversations[id];
     told = {seq, seq, seq, false, false, known.box.joined};
     told.heard = told.began = seq;

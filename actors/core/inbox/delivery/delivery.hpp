@@ -28,7 +28,7 @@ public:
   /// The cursors of a device that has come are known: it is pushed what it lacks.
   void begin(online_device& x);
 
-  /// Gives new devices their cursors, once all heads are known.
+  /// Gives new devices their cursors, once all heads are known, except in absent shards.
   void seed_new_devices();
 
   /// The head of a conversation became known.

@@ -9,12 +9,20 @@
 
 namespace parley::core {
 
-/// Reads rows of many conversations with one load. The targets must outlive the read.
+/// Reads rows of many conversations with one load. The targets must outlive the read. Those of
+/// absent shards stay as they were.
 class batched_read {
 public:
+  explicit batched_read(const absent_shards& absent) : absent_(absent.all()) {
+    // nop
+  }
+
   void add(const query& what, std::vector<row>& target) {
+    auto shard = mask_of({keys::group_of(what.range.from).value});
+    if ((absent_ & shard) != 0)
+      return;
     queries_.push_back(what);
-    targets_.push_back(&target);
+    targets_.emplace_back(shard, &target);
   }
 
   bool empty() const noexcept {
@@ -27,15 +35,17 @@ public:
       return then(true);
     auto take = [targets = std::move(targets_), then = std::move(then)](const rows& found) {
       for (size_t i = 0; i < targets.size() && found.code == ec::none; ++i)
-        *targets[i] = found.results[i];
+        if (auto [shard, target] = targets[i]; (found.absent & shard) == 0)
+          *target = found.results[i];
       then(found.code == ec::none);
     };
-    io.load_elsewhere(std::move(queries_), std::move(take), from_leaders);
+    io.load_partial(std::move(queries_), from_leaders, std::move(take));
   }
 
 private:
+  shard_mask absent_;
   std::vector<query> queries_;
-  std::vector<std::vector<row>*> targets_;
+  std::vector<std::pair<shard_mask, std::vector<row>*>> targets_;
 };
 
 /// Decodes the result of a query for one row.

@@ -77,6 +77,7 @@ void conversation_heads::subscribe(conversation_id id, list_entry& x) {
     x.head_ordinal = x.box.read_ordinal;
     x.own_known = true;
     x.head_ticket = 0;
+    x.head_due_at = {};
     state_.list.set_head_known(x, true);
     return;
   }
@@ -87,6 +88,31 @@ void conversation_heads::subscribe(conversation_id id, list_entry& x) {
     {id, parley::subscribe{state_.id, state_.epoch, x.box.joined, !x.own_known, !listens,
                            std::max<time_us>(x.head_ticket, 1)}});
   tell_at_ = std::min(tell_at_, state_.now.steady + limits::ask_again_after);
+  expect_answer(x);
+}
+
+/// A repeated question does not extend the time.
+void conversation_heads::expect_answer(list_entry& x) {
+  if (!state_.in_cluster || x.head_due_at.count() != 0)
+    return;
+  x.head_due_at = state_.now.steady + limits::absent_after;
+  check_at_ = std::min(check_at_, x.head_due_at);
+}
+
+void conversation_heads::find_absent_shards() {
+  check_at_ = never;
+  for (auto& [id, x] : state_.list)
+    if (x.head_due_at > state_.now.steady)
+      check_at_ = std::min(check_at_, x.head_due_at);
+    else if (std::exchange(x.head_due_at, {}).count() != 0 && !x.head_known)
+      state_.list.absent.add(mask_of(shard_of(id)));
+}
+
+void conversation_heads::resume_shards(shard_mask shards) {
+  for (auto& [id, x] : state_.list)
+    if (is_in(shards, id))
+      x.head_due_at = {};
+  tell_rooms();
 }
 
 void conversation_heads::unsubscribe(conversation_id id, list_entry& x) {
@@ -107,6 +133,7 @@ list_entry* conversation_heads::take(const head& x) {
   if (at == state_.list.end())
     return nullptr;
   auto& known = at->second;
+  known.head_due_at = {};
   auto is_open = known.head_ticket != 0;
   if ((state_.devices.empty() && !is_open) || (x.ticket != 0 && x.ticket < known.head_ticket))
     return nullptr;
@@ -128,13 +155,15 @@ list_entry* conversation_heads::take(const head& x) {
 
 void conversation_heads::settle(conversation_id id) {
   if (state_.list.known_heads() == state_.list.size() && rooms_to_tell_.empty())
-    tell_at_ = never;
+    tell_at_ = check_at_ = never;
   known_(id);
 }
 
 void conversation_heads::when_known(std::vector<conversation_id> which,
                                     std::function<void()> then) {
-  auto is_known = [this](conversation_id id) { return state_.list.at(id).head_known; };
+  auto is_known = [this](conversation_id id) {
+    return state_.list.at(id).head_known || state_.list.absent.contains(id);
+  };
   auto drop_known = [&] {
     while (!which.empty() && is_known(which.back()))
       which.pop_back();
@@ -160,6 +189,8 @@ void conversation_heads::resume() {
 }
 
 void conversation_heads::tick() {
+  if (state_.now.steady >= check_at_)
+    find_absent_shards();
   if (state_.now.steady >= tell_at_)
     rooms_to_tell_.empty() ? tell_rooms() : tell_more();
 }

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "actors/core/inbox/list/absent_shards.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <memory>
 #include <utility>
@@ -52,6 +54,10 @@ struct list_entry {
   device_id held_by;       ///< The device that disconnected last had all records ...
   seq_t held_upto = 0;     ///< ... up to this seq.
 
+  /// In a cluster: the shard is absent unless the room has answered by then. 0: no question is
+  /// open.
+  std::chrono::microseconds head_due_at{};
+
   /// Takes the room's count of revisions and its first seq. Returns true if either has risen.
   bool learn_changes(uint64_t count, seq_t kept_from) noexcept {
     if (count <= revisions && kept_from <= first)
@@ -65,6 +71,11 @@ struct list_entry {
   /// The last seq that this user may see.
   seq_t visible_head() const noexcept {
     return visible_end(box, head);
+  }
+
+  /// A lower bound of visible_head(), for a room that does not answer.
+  seq_t least_head() const noexcept {
+    return visible_end(box, std::max(head, box.read_seq));
   }
 
   /// The last record that the user may see, or 0.
@@ -119,6 +130,8 @@ public:
 
   /// Whether conversations that are not active exist, as far as they were looked up.
   std::map<conversation_id, bool> looked_up;
+
+  absent_shards absent;
 
   auto begin() noexcept {
     return entries_.begin();
@@ -212,6 +225,13 @@ public:
   /// Whether it is known of all how far they go.
   bool heads_known() const noexcept {
     return known_heads_ == entries_.size() && !loading;
+  }
+
+  /// The same, except for the conversations of absent shards.
+  bool present_heads_known() const noexcept {
+    auto is_settled = [this](auto& x) { return x.second.head_known || absent.contains(x.first); };
+    return absent.all() == 0 ? heads_known()
+                             : !loading && std::ranges::all_of(entries_, is_settled);
   }
 
 private:

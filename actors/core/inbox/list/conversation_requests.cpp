@@ -11,6 +11,13 @@
 
 namespace parley::core {
 
+void conversation_requests::await_head(const waiting_request& x, conversation_id id,
+                                       std::function<void()> then) {
+  heads_.when_known({id}, [this, x, id, then = std::move(then)] {
+    state_.list.at(id).head_known ? then() : io_.refuse(x, ec::retry);
+  });
+}
+
 /// A client can know of a message before its inbox does: from history, or from the sender. So the
 /// room is also asked if the request names a later message than the inbox knows.
 template <class F>
@@ -25,7 +32,7 @@ void conversation_requests::with_head(const waiting_request& x, const wire::curs
   if (known.head_known)
     then(x);
   else
-    heads_.when_known({id}, [x, then] { then(x); });
+    await_head(x, id, [x, then] { then(x); });
 }
 
 void conversation_requests::decide(const waiting_request& x, const wire::read& body) {
@@ -49,7 +56,7 @@ void conversation_requests::mark_read(const waiting_request& x, const wire::curs
                return read_all_that_expired(x, id);
              if (found.results[0].empty()) {
                heads_.doubt(known);
-               return heads_.when_known({id}, [this, x, id, seq] { mark_read(x, {id, seq}); });
+               return await_head(x, id, [this, x, id, seq] { mark_read(x, {id, seq}); });
              }
              auto stored = wire::decode_server(found.results[0][0].value);
              if (!stored)
@@ -184,14 +191,14 @@ void conversation_requests::show_state(const waiting_request& x, conversation_id
     if (known.is_counted())
       return io_.answer_from_memory(x, describe(id, known));
     heads_.doubt(known);
-    heads_.when_known({id}, [this, x, id] { show_state(x, id); });
+    await_head(x, id, [this, x, id] { show_state(x, id); });
   });
 }
 
 void conversation_requests::decide(const waiting_request& x, const wire::read_all&) {
   if (list_.admits_wide(x))
     store_.activate_unread(state_.listed_tenant(*x.from),
-                           [this, x] { list_.when_current(x, [this, x] { mark_all_read(x); }); });
+                           [this, x] { list_.when_complete(x, [this, x] { mark_all_read(x); }); });
 }
 
 /// The session then marks the threads in the rooms that the answer names.
@@ -216,7 +223,7 @@ void conversation_requests::mark_all_read(const waiting_request& x) {
     counter_.count(changed, [this, x, changed](bool) {
       for (auto id : changed)
         tell_devices(id, {});
-      probe_conversations(state_, io_, store_, x, {});
+      probe_conversations(state_, io_, store_, x, {}, state_.list.absent.now());
     });
   });
 }

@@ -26,6 +26,9 @@ public:
   void execute(uint64_t ticket, const explain_delivery& x);
 
 private:
+  /// Refuses the request with `retry` if the conversation's shard is absent.
+  void await_head(const waiting_request& x, conversation_id id, std::function<void()> then);
+
   /// Calls `then` when the head is known, or refuses the request.
   template <class F>
   void with_head(const waiting_request& x, const wire::cursor& named, F then);

@@ -38,11 +38,19 @@ list_query query_of(const wire::list_conversations& x, uint64_t tenant) {
 
 /// On a single node, the inbox of a connected device is told of each message before its sender is.
 /// Otherwise, and for the count of revisions, the rooms are asked.
-void list_answers::when_current(const waiting_request& x, std::function<void()> then) {
+void list_answers::when_current(const waiting_request& x, std::function<void(start)> then) {
   auto list = std::get_if<wire::list_conversations>(&x.what.body);
   auto is_told = !state_.in_cluster && state_.device_of(x.from->session) != nullptr;
   prepare(!is_told || (list != nullptr && list->wants_cursor()),
-          [this, x, then = std::move(then)](bool ok) { ok ? then() : io_.refuse(x, ec::retry); });
+          [this, x, began = state_.list.absent.now(), then = std::move(then)](bool ok) {
+            ok ? then(began) : io_.refuse(x, ec::retry);
+          });
+}
+
+void list_answers::when_complete(const waiting_request& x, std::function<void()> then) {
+  when_current(x, [this, x, then = std::move(then)](start began) {
+    state_.list.absent.since(began) == 0 ? then() : io_.refuse(x, ec::retry);
+  });
 }
 
 void list_answers::prepare(bool asks_rooms, const std::function<void(bool)>& then) {
@@ -63,20 +71,23 @@ void list_answers::prepare(bool asks_rooms, const std::function<void(bool)>& the
 void list_answers::decide(const waiting_request& x, const wire::list_conversations& body) {
   if (!body.changed_since.empty() && !is_list_cursor(body.changed_since))
     return io_.refuse(x, {ec::malformed, "'changed_since' must be the 'cursor' of an answer"});
-  when_current(x, [this, x, with_cursor = body.wants_cursor()] {
-    with_cursor ? show_changes(x) : show_list(x);
-  });
+  when_current(x, [this, x](start began) { show(x, began); });
 }
 
-void list_answers::show_list(const waiting_request& x) {
+void list_answers::show(const waiting_request& x, start began) {
+  std::get<wire::list_conversations>(x.what.body).wants_cursor() ? show_changes(x, began)
+                                                                 : show_list(x, began);
+}
+
+void list_answers::show_list(const waiting_request& x, start began) {
   select_rows(
     state_, store_,
     query_of(std::get<wire::list_conversations>(x.what.body), state_.listed_tenant(*x.from)),
-    [this, x](const list_selection& found) { answer(x, found, nullptr); });
+    [this, x, began](const list_selection& found) { answer(x, began, found, nullptr); });
 }
 
 /// The answer waits for the stamps, as every answer from memory waits for earlier appends.
-void list_answers::show_changes(const waiting_request& x) {
+void list_answers::show_changes(const waiting_request& x, start began) {
   auto& asked = std::get<wire::list_conversations>(x.what.body);
   auto what = query_of(asked, state_.listed_tenant(*x.from));
   effect stamps;
@@ -84,26 +95,53 @@ void list_answers::show_changes(const waiting_request& x) {
   if (!stamps.empty())
     io_.commit_for(x, std::move(stamps), [] {});
   if (!changes->are_known())
-    return select_rows(state_, store_, what,
-                       [this, x, changes](auto& found) { answer(x, found, changes); });
+    return select_rows(state_, store_, what, [this, x, began, changes](auto& found) {
+      answer(x, began, found, changes);
+    });
   auto limit = std::exchange(what.limit, 0);
-  changes->select(state_, store_, limit, [this, x, changes, what](const list_rows& changed) {
-    select_rows(state_, store_, what, [this, x, changes, changed](list_selection totals) {
+  changes->select(state_, store_, limit, [this, x, began, changes, what](const list_rows& changed) {
+    select_rows(state_, store_, what, [this, x, began, changes, changed](list_selection totals) {
       totals.rows = changed;
-      answer(x, totals, changes);
+      answer(x, began, totals, changes);
     });
   });
 }
 
-void list_answers::answer(const waiting_request& x, const list_selection& found,
+/// The changes since any cursor must have the stale rows again. Only an active conversation can be
+/// marked for that, so this returns false if it has to activate some and begin the page again.
+bool list_answers::keep_stale_rows(const waiting_request& x, start began,
+                                   const wire::conversations_page& page) {
+  if (!has_cursors(state_) || state_.writes_fail)
+    return true;
+  auto stale = state_.list.absent.since(began);
+  std::vector<conversation_id> resting;
+  for (auto& row : page.conversations)
+    if (is_in(stale, row.id) && !state_.list.is_active(row.id))
+      resting.push_back(row.id);
+  if (!resting.empty()) {
+    store_.activate(std::move(resting), [this, x, began] { show(x, began); });
+    return false;
+  }
+  effect marks;
+  note_stale_rows(state_, stale, marks);
+  if (!marks.empty())
+    io_.commit_for(x, std::move(marks), [] {});
+  return true;
+}
+
+void list_answers::answer(const waiting_request& x, start began, const list_selection& found,
                           const std::shared_ptr<const list_changes>& changes) {
   auto& asked = std::get<wire::list_conversations>(x.what.body);
   page_options options{wire::has_extra(asked.with, wire::with_data), asked.previews};
   if (changes && changes->are_known())
     options.revised_since = changes->since();
-  auto send = [this, x, found, changes, which = asked.which](wire::conversations_page* page) {
+  auto send = [this, x, began, found, changes,
+               which = asked.which](wire::conversations_page* page) {
     if (page == nullptr)
       return io_.refuse(x, ec::retry);
+    page->partial = state_.list.absent.since(began) != 0;
+    if (page->partial && !keep_stale_rows(x, began, *page))
+      return;
     page->more = page->more || found.more;
     add_totals(found, which == wire::conversation_list::shown, *page);
     auto cursor = changes ? changes->complete(*page) : std::string{};
@@ -139,7 +177,9 @@ bool list_answers::admits_wide(const waiting_request& x) {
 
 void list_answers::probe(const waiting_request& x, std::string_view page) {
   if (admits_wide(x))
-    when_current(x, [this, x, page] { probe_conversations(state_, io_, store_, x, page); });
+    when_current(x, [this, x, page](start began) {
+      probe_conversations(state_, io_, store_, x, page, began);
+    });
 }
 
 void list_answers::decide(const waiting_request& x, const wire::search_all& body) {
@@ -157,7 +197,7 @@ void list_answers::decide(const waiting_request& x, const wire::list_scheduled& 
 void list_answers::decide(const waiting_request& x, const wire::query_rooms& body) {
   auto run = [this, x] { query_rooms(state_, io_, store_, x); };
   if (admits_wide(x))
-    body.name.empty() ? run() : when_current(x, run);
+    body.name.empty() ? run() : when_complete(x, run);
 }
 
 // -- row updates ------------------------------------------------------------------------------
@@ -200,18 +240,19 @@ void list_answers::tick() {
   if (which.empty())
     return;
   store_.activate(which);
-  prepare(false, [this, which](bool) {
+  prepare(false, [this, which, began = state_.list.absent.now()](bool) {
     std::set<uint64_t> tenants;
     for (auto& x : state_.devices)
       if (x.who->row_updates)
         tenants.insert(state_.listed_tenant(*x.who));
-    push_rows(which, {tenants.begin(), tenants.end()});
+    push_rows(which, {tenants.begin(), tenants.end()}, began);
   });
 }
 
-/// A row that could not be counted or read, or did not fit, is part of the next batch.
+/// A row that could not be counted or read, or did not fit, is part of the next batch. That of an
+/// absent shard is pushed when the shard returns.
 void list_answers::push_rows(const std::vector<conversation_id>& which,
-                             std::vector<uint64_t> tenants) {
+                             std::vector<uint64_t> tenants, start began) {
   is_pushing_ = !tenants.empty();
   if (tenants.empty())
     return;
@@ -219,28 +260,33 @@ void list_answers::push_rows(const std::vector<conversation_id>& which,
   tenants.pop_back();
   auto changed = std::make_shared<std::vector<list_row>>();
   for (auto id : which)
-    if (auto at = state_.list.find(id);
-        at != state_.list.end() && at->second.box.tenant == tenant) {
+    if (auto at = state_.list.find(id); at != state_.list.end() && at->second.box.tenant == tenant
+                                        && !state_.list.absent.contains(id)) {
       changed->push_back({id, at->second});
       if (at->second.head_known && !at->second.outdated) // The copy has all news up to now.
         to_push_.erase(id);
     }
-  auto read = [this, which, tenants, tenant, changed](const list_selection& totals) {
-    auto send = [this, which, tenants, tenant, changed, totals](wire::conversations_page* page) {
+  auto read = [this, which, tenants, began, tenant, changed](const list_selection& totals) {
+    auto send = [this, which, tenants, began, tenant, changed,
+                 totals](wire::conversations_page* page) {
+      auto stale = state_.list.absent.since(began);
       auto count = page != nullptr ? page->conversations.size() : 0;
       for (size_t i = 0; i < changed->size(); ++i)
-        if (auto& x = (*changed)[i]; i >= count || !x.entry.is_counted()
+        if (auto& x = (*changed)[i]; i >= count || is_in(stale, x.id) || !x.entry.is_counted()
                                      || page->conversations[i].head != x.entry.visible_head())
           push_soon(x.id);
+      if (page != nullptr)
+        std::erase_if(page->conversations, [stale](auto& x) { return is_in(stale, x.id); });
       if (page != nullptr && !state_.lists_tenants()) // The tenant of a removed room is not known.
         std::ranges::copy_if(which, std::back_inserter(page->removed),
                              [this](conversation_id id) { return !state_.list.is_active(id); });
-      if (page != nullptr && (count != 0 || !page->removed.empty())) {
+      if (page != nullptr && (!page->conversations.empty() || !page->removed.empty())) {
         page->more = false;
+        page->partial = stale != 0;
         add_totals(totals, true, *page);
         push_page(tenant, *page);
       }
-      push_rows(which, tenants);
+      push_rows(which, tenants, began);
     };
     read_page(state_, io_, changed, {.previews = true}, send);
   };

@@ -31,8 +31,9 @@ public:
   /// Refuses a request across conversations that comes too fast.
   bool admits_wide(const waiting_request& x);
 
-  /// Calls `then` once the active conversations are current and counted.
-  void when_current(const waiting_request& x, std::function<void()> then);
+  /// Calls `then` once the active conversations are current and counted. Refuses the request with
+  /// `retry` if a shard is absent.
+  void when_complete(const waiting_request& x, std::function<void()> then);
 
   /// The counts or the preview of a conversation may have changed.
   void push_soon(conversation_id id);
@@ -48,16 +49,23 @@ public:
   }
 
 private:
+  /// The beginning of a request, for absent_shards::since.
+  using start = absent_shards::mark;
+
+  void when_current(const waiting_request& x, std::function<void(start)> then);
   void prepare(bool asks_rooms, const std::function<void(bool)>& then);
   void probe(const waiting_request& x, std::string_view page);
-  void show_list(const waiting_request& x);
-  void show_changes(const waiting_request& x);
-  void answer(const waiting_request& x, const list_selection& found,
+  void show(const waiting_request& x, start began);
+  void show_list(const waiting_request& x, start began);
+  void show_changes(const waiting_request& x, start began);
+  bool keep_stale_rows(const waiting_request& x, start began, const wire::conversations_page& page);
+  void answer(const waiting_request& x, start began, const list_selection& found,
               const std::shared_ptr<const list_changes>& changes);
   void add_totals(const list_selection& found, bool of_shown, wire::conversations_page& to) const;
   bool has_row_updates() const;
   void push_unmuted();
-  void push_rows(const std::vector<conversation_id>& which, std::vector<uint64_t> tenants);
+  void push_rows(const std::vector<conversation_id>& which, std::vector<uint64_t> tenants,
+                 start began);
   void push_page(uint64_t tenant, const wire::conversations_page& page);
 
   inbox_state& state_;

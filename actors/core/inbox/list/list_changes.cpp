@@ -62,7 +62,7 @@ void stamp_changes(inbox_state& state, effect& rows) {
   version = std::max<uint64_t>(version, 1); // Removals are noted from now on.
   std::vector<conversation_id> changed;
   for (auto& [id, x] : state.list)
-    if (update_stamp(state.account->list_log, x))
+    if (!state.list.absent.contains(id) && update_stamp(state.account->list_log, x))
       changed.push_back(id);
   if (version != before)
     rows.put(keys::account(state.id), record::encode(*state.account));
@@ -175,6 +175,16 @@ std::string list_changes::complete(wire::conversations_page& page) const {
 
 bool is_list_cursor(std::string_view x) {
   return parse_list_cursor(x).has_value();
+}
+
+bool has_cursors(const inbox_state& state) {
+  return state.is_open() && state.account->list_log.version != 0;
+}
+
+void note_stale_rows(inbox_state& state, shard_mask shards, effect& rows) {
+  for (auto& [id, x] : state.list)
+    if (is_in(shards, id) && std::exchange(x.box.stamp.digest, 0) != 0)
+      state.put_mailbox(rows, id);
 }
 
 void note_removal(inbox_state& state, conversation_id id, effect& rows) {

@@ -15,7 +15,8 @@ namespace parley::core {
 /// ones by version.
 class list_changes {
 public:
-  /// All heads and counts must be known. The `stamps` must be durable before a cursor leaves.
+  /// All heads and counts must be known, except in absent shards, whose conversations are stamped
+  /// when they return. The `stamps` must be durable before a cursor leaves.
   list_changes(inbox_state& state, std::string_view cursor, uint64_t tenant, effect& stamps);
 
   /// Returns false if there was no cursor, or one that is too old.
@@ -60,6 +61,13 @@ bool update_stamp(record::list_log& log, list_entry& x);
 
 /// Returns how many revisions of the conversation a cursor of this version has seen at least.
 uint64_t revisions_seen(const record::stamp& x, uint64_t version);
+
+/// Returns true if a device may hold a cursor.
+bool has_cursors(const inbox_state& state);
+
+/// Makes the active conversations of these shards count as changed for every cursor, because an
+/// answer may have shown them out of date, or in the wrong place.
+void note_stale_rows(inbox_state& state, shard_mask shards, effect& rows);
 
 /// Notes for later cursors that a conversation was taken out of the list.
 void note_removal(inbox_state& state, conversation_id id, effect& rows);

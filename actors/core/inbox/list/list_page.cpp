@@ -41,7 +41,7 @@ public:
   }
 
   void begin() {
-    batched_read queries;
+    batched_read queries{state_.list.absent};
     for (size_t i = 0; i < found_.size(); ++i)
       add_queries(i, queries);
     queries.run(io_, false, [self = shared_from_this()](bool ok) {
@@ -95,7 +95,7 @@ private:
   /// A replica on this node may lag behind the head that its room has told, most of all after a
   /// start. Its leader is asked then. If that fails, the page shows the older message.
   void read_lagging() {
-    batched_read queries;
+    batched_read queries{state_.list.absent};
     for (size_t i = 0; i < found_.size(); ++i) {
       auto& x = (*rows_)[i];
       learn_first(x.entry, found_[i].room);
@@ -108,7 +108,7 @@ private:
 
   /// Replaces each last record that is not shown by the last one that is.
   void skip_asides() {
-    batched_read queries;
+    batched_read queries{state_.list.absent};
     for (size_t i = 0; i < found_.size(); ++i)
       if (auto aside = found_[i].last.empty() ? 0 : wire::peek_aside(found_[i].last[0].value))
         add_last(i, last_in_stays((*rows_)[i].entry.box, found_[i].last_seq() - aside), queries);
@@ -158,7 +158,10 @@ private:
     for (size_t i = 0; i < found_.size(); ++i) {
       auto& x = (*rows_)[i];
       auto& found = found_[i];
-      auto shown = describe(x.id, newest_state(x));
+      auto& entry = newest_state(x);
+      auto shown = describe(x.id, entry);
+      if (!entry.head_known && state_.list.absent.contains(x.id))
+        shown.head = entry.least_head();
       if (!found.last.empty() && found.last_seq() >= x.entry.first) {
         auto& last = found.last[0].value;
         if (!found.hidden.empty())

@@ -15,7 +15,8 @@ struct page_options {
 };
 
 /// Reads what the rows of a page show of their rooms. `then` gets as many as fit into a page, or
-/// null if they could not be read. The page is valid only during that call.
+/// null if they could not be read. The page is valid only during that call. Rows of absent shards
+/// have only what the inbox knows.
 void read_page(inbox_state& state, inbox_io& io, list_rows rows, page_options options,
                std::function<void(wire::conversations_page*)> then);
 

@@ -63,6 +63,16 @@ public:
     window_ = std::min(4 * window_, limits::page_rows);
   }
 
+  conversation_id conversation() const noexcept {
+    return row_->id;
+  }
+
+  /// A message whose edit was not read is no preview.
+  void abandon() {
+    if (!now_.edits.empty())
+      row_->preview = {};
+  }
+
   /// A change of the stays may show further messages.
   void remember_in(conversation_list& all) const {
     auto at = all.find(row_->id);
@@ -130,10 +140,18 @@ private:
   std::vector<row> revised_;
 };
 
+void drop_searches(std::vector<preview_search>& all, shard_mask absent) {
+  for (auto& x : all)
+    if (is_in(absent, x.conversation()))
+      x.abandon();
+  std::erase_if(all, [absent](auto& x) { return is_in(absent, x.conversation()); });
+}
+
 void continue_searches(inbox_state& state, inbox_io& io,
                        const std::shared_ptr<std::vector<preview_search>>& all,
                        const std::function<void(bool)>& then) {
-  batched_read queries;
+  drop_searches(*all, state.list.absent.all());
+  batched_read queries{state.list.absent};
   for (auto& x : *all)
     x.add_queries(state.id, queries);
   if (queries.empty()) {
@@ -141,9 +159,10 @@ void continue_searches(inbox_state& state, inbox_io& io,
       x.remember_in(state.list);
     return then(true);
   }
-  queries.run(io, true, [&state, &io, all, then](bool ok) {
+  queries.run(io, true, [&state, &io, all, start = state.list.absent.now(), then](bool ok) {
     if (!ok)
       return then(false);
+    drop_searches(*all, state.list.absent.since(start));
     for (auto& x : *all)
       x.take();
     continue_searches(state, io, all, then);

@@ -10,11 +10,11 @@ namespace parley::core {
 
 namespace {
 
-std::vector<query> note_queries(const inbox_state& state, uint64_t shards) {
+std::vector<query> note_queries(user_id user, shard_mask shards) {
   std::vector<query> result;
   for (uint8_t i = 0; i < shard_count; ++i)
-    if (((shards & state.account->list_index.shards) >> i & 1) != 0)
-      result.push_back({keys::change_notes(state.id, {i}), limits::conversations_at_once});
+    if ((shards & mask_of({i})) != 0)
+      result.push_back({keys::change_notes(user, {i}), limits::conversations_at_once});
   return result;
 }
 
@@ -243,17 +243,21 @@ void list_store::read_backlog(online_device& x) {
 
 // -- change notes -----------------------------------------------------------------------------
 
-void list_store::read_notes(uint64_t shards) {
-  if (state_.list.indexed)
-    load_notes(note_queries(state_, shards), begin_job());
+void list_store::read_notes(shard_mask shards) {
+  if (!state_.list.indexed)
+    return;
+  shards &= state_.account->list_index.shards & ~state_.list.absent.all();
+  load_notes(note_queries(state_.id, shards), shards, begin_job());
 }
 
-void list_store::load_notes(std::vector<query> queries, uint64_t job) {
+void list_store::load_notes(std::vector<query> queries, shard_mask shards, uint64_t job) {
   if (queries.empty())
     return end_job(job);
-  auto take = [this, job](const rows& found) {
-    if (found.code != ec::none)
-      return retry_notes(job);
+  auto take = [this, shards, job](const rows& found) {
+    if (found.code != ec::none) {
+      state_.list.absent.add(shards);
+      return end_job(job);
+    }
     ids changed;
     std::vector<query> more;
     for (auto& notes : found.results) {
@@ -267,24 +271,10 @@ void list_store::load_notes(std::vector<query> queries, uint64_t job) {
     for (auto id : changed) // The note may have ended a rest whose grant is on its way.
       if (auto at = state_.list.find(id); at != state_.list.end())
         at->second.rest_ticket = 0;
-    load_entries(std::move(changed), {}, [this, more, job] { load_notes(more, job); });
+    load_entries(std::move(changed), {},
+                 [this, more, shards, job] { load_notes(more, shards, job); });
   };
-  io_.load_elsewhere(std::move(queries), take, true);
-}
-
-/// The oldest failed job stands for all.
-void list_store::retry_notes(uint64_t job) {
-  retry_at_ = std::min(retry_at_, state_.now.steady + limits::conversations_pause);
-  if (failed_job_ == 0 || job < failed_job_)
-    std::swap(job, failed_job_);
-  jobs_.erase(job);
-}
-
-void list_store::tick() {
-  if (state_.now.steady < retry_at_)
-    return;
-  retry_at_ = never;
-  load_notes(note_queries(state_, UINT64_MAX), std::exchange(failed_job_, 0));
+  io_.load_partial(std::move(queries), true, take);
 }
 
 uint64_t list_store::begin_job() {

@@ -63,19 +63,15 @@ public:
   /// Activates all conversations, and abandons the index.
   void activate_all(continuation then);
 
-  /// Activates the conversations whose rooms have left a change note in these shards.
-  void read_notes(uint64_t shards = UINT64_MAX);
+  /// Activates the conversations whose rooms have left a change note in these shards. It skips
+  /// absent shards, whose notes are read when they return.
+  void read_notes(shard_mask shards = UINT64_MAX);
 
   /// Activates the conversations of which a device lacks messages.
   void read_backlog(online_device& x);
 
   /// Calls `then` when the activations that are now under way have ended.
   void when_loaded(continuation then);
-
-  void tick();
-  std::chrono::microseconds deadline() const noexcept {
-    return retry_at_;
-  }
 
 private:
   /// Decides from the stored cursor of this session whether a conversation is activated.
@@ -90,8 +86,7 @@ private:
   void take_entry(conversation_id id, std::span<const std::vector<row>> found,
                   const lack_check& check);
   void load_view(const key_range& range, const lack_check& check, const continuation& then);
-  void load_notes(std::vector<query> queries, uint64_t job);
-  void retry_notes(uint64_t job);
+  void load_notes(std::vector<query> queries, shard_mask shards, uint64_t job);
   uint64_t begin_job();
   void end_job(uint64_t job);
 
@@ -102,8 +97,6 @@ private:
   uint32_t writes_ = 0; ///< Changes of the index that are not durable yet.
   uint32_t waiting_reads_ = 0;
   uint64_t last_job_ = 0;
-  uint64_t failed_job_ = 0; ///< It reads the notes again at `retry_at_`.
-  std::chrono::microseconds retry_at_ = never;
   std::set<uint64_t> jobs_;
   std::vector<std::pair<uint64_t, continuation>> waiters_; ///< Each with the last job before it.
 };

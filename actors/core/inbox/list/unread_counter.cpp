@@ -77,7 +77,7 @@ void unread_counter::count(std::vector<conversation_id> which, const continuatio
 void unread_counter::read(const std::vector<conversation_id>& which, bool from_leaders,
                           const continuation& then) {
   auto all = std::make_shared<std::vector<reading>>(which.size());
-  batched_read queries;
+  batched_read queries{state_.list.absent};
   for (size_t i = 0; i < which.size(); ++i) {
     auto& known = state_.list.at(which[i]);
     auto& x = (*all)[i];
@@ -88,10 +88,12 @@ void unread_counter::read(const std::vector<conversation_id>& which, bool from_l
     x.first = known.first;
     x.add_queries(state_.id, queries);
   }
-  queries.run(io_, from_leaders, [this, all, from_leaders, then](bool ok) {
+  auto start = state_.list.absent.now();
+  queries.run(io_, from_leaders, [this, all, from_leaders, start, then](bool ok) {
+    auto absent = state_.list.absent.since(start);
     std::vector<conversation_id> again;
     for (auto& x : *all)
-      if (ok && !take(x, from_leaders))
+      if (ok && !is_in(absent, x.id) && !take(x, from_leaders))
         again.push_back(x.id);
     again.empty() ? then(ok) : read(again, true, then);
   });

@@ -20,7 +20,7 @@ public:
   }
 
   /// Counts where something has changed, and learns the tenants that are not known. It reads this
-  /// node's replicas, and the leaders where those lag.
+  /// node's replicas, and the leaders where those lag. It skips absent shards.
   void count(std::vector<conversation_id> which, const continuation& then);
 
 private:

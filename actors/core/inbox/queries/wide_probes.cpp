@@ -82,69 +82,80 @@ private:
   std::vector<uint64_t> terms_;
 };
 
-wide_cursor cursor_of_probes(const probe& what, const std::vector<activity_place>& probed,
-                             const rows& found, size_t most, bool more) {
-  wide_cursor result;
-  auto each = found.results.size() / probed.size();
-  size_t i = 0;
-  for (; i < probed.size() && result.open.size() < most; ++i)
-    if (what.may_have_hit(std::span{found.results}.subspan(i * each, each)))
-      result.open.push_back({probed[i].id, 0});
-  result.after = more || i < probed.size() ? probed[i - 1] : activity_place{0};
-  return result;
-}
-
 /// The reads that are under way own it.
 struct prober : std::enable_shared_from_this<prober> {
-  prober(inbox_state& state, inbox_io& io, list_store& store, waiting_request x, wide_cursor from)
+  prober(inbox_state& state, inbox_io& io, list_store& store, waiting_request x, wide_cursor from,
+         absent_shards::mark began)
       : state(state), io(io), store(store), request(std::move(x)),
-        what(request.what.body, state.id), cursor(std::move(from)) {
+        what(request.what.body, state.id), cursor(std::move(from)), began(began) {
     // nop
   }
 
+  bool is_paged() const {
+    return !wire::is_any<wire::read_all>(request.what.body);
+  }
+
+  /// Returns false if the pass has begun with a shard that is absent now, or has no other.
+  bool postpone_absent_shards() {
+    auto absent = cursor.shards & state.list.absent.since(began);
+    if (absent == 0)
+      return true;
+    cursor.shards &= ~absent;
+    cursor.postponed |= absent;
+    return is_paged() && cursor.begins_pass() && cursor.shards != 0;
+  }
+
   void select() {
+    if (!postpone_absent_shards())
+      return io.refuse(request, ec::retry);
     select_rows(state, store, query_behind(state, *request.from, cursor.after),
                 [self = shared_from_this()](auto& found) { self->read_rooms(found); });
   }
 
   void read_rooms(const list_selection& found) {
-    more = found.more;
+    end = found.more ? place_of(found.rows->back()) : activity_place{0};
     places.clear();
     std::vector<query> queries;
-    for (auto& x : *found.rows) {
-      places.push_back(place_of(x));
-      queries.push_back(query::of_row(keys::conversation(x.id)));
-    }
+    for (auto& x : *found.rows)
+      if (is_in(cursor.shards, x.id)) {
+        places.push_back(place_of(x));
+        queries.push_back(query::of_row(keys::conversation(x.id)));
+      }
     if (places.empty()) {
-      cursor.after = {0};
+      cursor.after = end;
       return answer();
     }
     if (!what.has_terms())
       return ask({0, ec::none, std::vector<std::vector<row>>(places.size())});
-    io.load_elsewhere(std::move(queries), // A stale row only widens the scan.
-                      [self = shared_from_this()](const rows& rooms) { self->ask(rooms); });
+    io.load_partial(std::move(queries), false, // A stale row only widens the scan.
+                    [self = shared_from_this()](const rows& rooms) { self->ask(rooms); });
   }
 
   void ask(const rows& rooms) {
     if (rooms.code != ec::none)
       return io.refuse(request, ec::retry);
+    if (rooms.absent != 0)
+      return select();
     std::vector<query> queries;
     for (size_t i = 0; i < places.size(); ++i)
       what.add_queries(places[i].id, rooms.results[i], queries);
-    io.load_elsewhere(
-      std::move(queries), [self = shared_from_this()](const rows& found) { self->take(found); },
-      true);
+    io.load_partial(std::move(queries), true,
+                    [self = shared_from_this()](const rows& found) { self->take(found); });
   }
 
   void take(const rows& found) {
     if (found.code != ec::none)
       return io.refuse(request, ec::retry);
-    auto is_paged = !wire::is_any<wire::read_all>(request.what.body);
-    auto next = cursor_of_probes(what, places, found,
-                                 is_paged ? limits::conversations_asked : SIZE_MAX, more);
-    cursor.after = next.after;
-    cursor.open.insert(cursor.open.end(), next.open.begin(), next.open.end());
-    more && !is_paged ? select() : answer();
+    if (found.absent != 0)
+      return select();
+    auto most = is_paged() ? limits::conversations_asked : SIZE_MAX;
+    auto each = found.results.size() / places.size();
+    size_t i = 0;
+    for (; i < places.size() && cursor.open.size() < most; ++i)
+      if (what.may_have_hit(std::span{found.results}.subspan(i * each, each)))
+        cursor.open.push_back({places[i].id, 0});
+    cursor.after = i < places.size() ? places[i - 1] : end;
+    cursor.after.active != 0 && !is_paged() ? select() : answer();
   }
 
   void answer() const {
@@ -157,8 +168,9 @@ struct prober : std::enable_shared_from_this<prober> {
   waiting_request request;
   probe what;
   wide_cursor cursor;
+  absent_shards::mark began;
   std::vector<activity_place> places;
-  bool more = false;
+  activity_place end; ///< Of the rows that were selected. Its time is 0 if none follow.
 };
 
 } // namespace
@@ -171,8 +183,9 @@ list_query query_behind(const inbox_state& state, const origin& who, const activ
 }
 
 void probe_conversations(inbox_state& state, inbox_io& io, list_store& store,
-                         const waiting_request& x, std::string_view page) {
-  auto run = std::make_shared<prober>(state, io, store, x, *wide_cursor::from(page));
+                         const waiting_request& x, std::string_view page,
+                         absent_shards::mark began) {
+  auto run = std::make_shared<prober>(state, io, store, x, *wide_cursor::from(page), began);
   run->cursor.open.empty() ? run->select() : run->answer();
 }
 

@@ -8,7 +8,7 @@
 namespace parley::core {
 
 // The inbox's part of a request across conversations (core/session/wide_requests.hpp). All heads
-// must be known.
+// must be known, except in absent shards.
 
 inline activity_place place_of(const list_row& x) {
   return {std::max<time_us>(x.entry.active(), 1), x.id};
@@ -18,8 +18,10 @@ inline activity_place place_of(const list_row& x) {
 list_query query_behind(const inbox_state& state, const origin& who, const activity_place& after);
 
 /// Answers with a cursor that names the next conversations to ask. It reads one row of each
-/// candidate, so that no room is woken which has nothing to give.
+/// candidate, so that no room is woken which has nothing to give. Shards that were absent since
+/// the request `began` are postponed. If the cursor cannot express that, the answer is `retry`.
 void probe_conversations(inbox_state& state, inbox_io& io, list_store& store,
-                         const waiting_request& x, std::string_view page);
+                         const waiting_request& x, std::string_view page,
+                         absent_shards::mark began);
 
 } // namespace parley::core
