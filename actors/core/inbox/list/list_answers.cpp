@@ -143,7 +143,10 @@ void list_answers::answer(const waiting_request& x, start began, const list_sele
     if (page->partial && !keep_stale_rows(x, began, *page))
       return;
     page->more = page->more || found.more;
-    add_totals(found, which == wire::conversation_list::shown, *page);
+    auto totals = found;
+    if (!changes || !changes->are_known()) // Changed rows are not selected with the totals.
+      totals.follow(*page);
+    add_totals(totals, which == wire::conversation_list::shown, *page);
     auto cursor = changes ? changes->complete(*page) : std::string{};
     page->cursor = cursor;
     io_.answer_from_memory(x, std::move(*page));

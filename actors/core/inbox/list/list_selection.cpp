@@ -30,6 +30,7 @@ public:
   }
 
   void begin() {
+    result_.counted_at = state_.now.trusted();
     select_active();
     if (!state_.list.indexed)
       return finish();
@@ -93,7 +94,7 @@ private:
 
   void add_to_totals(const list_entry& x) {
     ++result_.total;
-    (x.box.is_muted(state_.now.trusted()) ? result_.muted_unread : result_.unread) += x.unread();
+    (x.box.is_muted(result_.counted_at) ? result_.muted_unread : result_.unread) += x.unread();
     result_.mentions += x.unread() == 0 ? 0 : x.counted.mentions;
   }
 
@@ -211,6 +212,17 @@ private:
 };
 
 } // namespace
+
+void list_selection::follow(const wire::conversations_page& page) {
+  for (size_t i = 0; i < page.conversations.size(); ++i) {
+    auto& counted = (*rows)[i].entry;
+    auto& shown = page.conversations[i];
+    (counted.box.is_muted(counted_at) ? muted_unread : unread) -= counted.unread();
+    (shown.muted_until > counted_at ? muted_unread : unread) += shown.unread;
+    mentions -= counted.unread() == 0 ? 0 : counted.counted.mentions;
+    mentions += shown.mentions;
+  }
+}
 
 void select_rows(inbox_state& state, list_store& store, list_query what,
                  std::function<void(const list_selection&)> then) {

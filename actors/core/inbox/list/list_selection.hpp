@@ -41,6 +41,11 @@ struct list_selection {
   uint64_t unread = 0;
   uint64_t muted_unread = 0;
   uint64_t mentions = 0;
+  time_us counted_at = 0; ///< The time that decides which conversations are muted.
+
+  /// Makes the totals count the rows of a page as it shows them. They may have changed while the
+  /// page was read.
+  void follow(const wire::conversations_page& page);
 };
 
 /// Selects a page by merging the active conversations, which must be counted, with the index. Only
