@@ -29,13 +29,14 @@ void inbox_io::load_latest(const key& at, std::function<void(const rows&)> then)
 }
 
 void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then,
-                              bool latest) {
+                              bool latest, bool partial) {
   load(std::move(queries), [this, then = std::move(then)](const rows& found) {
     std::erase(elsewhere_, found.token);
     then(found);
   });
   elsewhere_.push_back(tokens_);
   state_.out->loads.back().latest = latest;
+  state_.out->loads.back().partial = partial;
   state_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
 }
 
@@ -45,8 +46,7 @@ void inbox_io::load_partial(std::vector<query> queries, bool latest,
     state_.list.absent.add(found.absent);
     then(found);
   };
-  load_elsewhere(std::move(queries), std::move(take), latest);
-  state_.out->loads.back().partial = true;
+  load_elsewhere(std::move(queries), std::move(take), latest, true);
 }
 
 void inbox_io::learn_settings(std::function<void(ec)> then) {

@@ -30,11 +30,11 @@ public:
   void load_latest(const key& at, std::function<void(const rows&)> then);
 
   /// Rows of any shards, perhaps as they were a moment ago unless the `latest` are asked for. If
-  /// that fails, `then` gets the code, and the inbox goes on.
+  /// that fails, `then` gets the code, and the inbox goes on. See `load` for `partial`.
   void load_elsewhere(std::vector<query> queries, std::function<void(const rows&)> then,
-                      bool latest = false);
+                      bool latest = false, bool partial = false);
 
-  /// The same, but shards that do not answer become absent, and their results are empty.
+  /// A partial load of rows of the user's conversations. Shards that do not answer become absent.
   void load_partial(std::vector<query> queries, bool latest, std::function<void(const rows&)> then);
 
   /// Reads the cluster's settings from shard 0, for a request that names something which this node

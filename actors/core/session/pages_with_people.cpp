@@ -1,5 +1,6 @@
 #include "actors/core/session/pages_with_people.hpp"
 
+#include "actors/core/mail/people_of_page.hpp"
 #include "actors/core/session/app_fields.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/client/content.hpp"
@@ -130,8 +131,9 @@ std::optional<inbox_mail> pages_with_people::complete(outgoing& answer) {
   }
   at->page = answer.bytes;
   wire::ask_people question{{named.names.begin(), named.names.end()}};
+  question.with = {people_of_page};
   if (at->with_data)
-    question.with = {wire::with_data};
+    question.with.push_back(wire::with_data);
   auto bytes = wire::encode(wire::client_frame{at->number, std::move(question)});
   auto body = std::move(wire::decode_client(bytes)->body);
   return inbox_mail{at->who->user, requests{at->who, {{at->number, std::move(body), bytes}}}};

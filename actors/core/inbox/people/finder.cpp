@@ -2,6 +2,7 @@
 
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
+#include "actors/core/mail/people_of_page.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/apps.hpp"
@@ -170,14 +171,20 @@ void finder::decide(const waiting_request& x, const wire::ask_people& body) {
   for (auto name : body.names)
     queries.push_back(row_of_entry(user_of(*normalize_name(name))));
   auto with_data = wire::has_extra(body.with, wire::with_data);
-  read_seen(io_, *x.from, std::move(queries), false, [this, x, with_data](const rows& found) {
+  auto show = [this, x, with_data](const rows& found) {
     if (found.code != ec::none)
       return io_.answer(x, wire::make_error(ec::retry));
     auto accounts = decode_found<user_id, record::account>(found);
     io_.answer(x, page_of(accounts, *x.from, with_data));
+    auto is_absent = [&found](auto name) {
+      return is_in(found.absent, user_of(*normalize_name(name)));
+    };
+    auto absent = std::ranges::count_if(std::get<wire::ask_people>(x.what.body).names, is_absent);
     state_.out->parcel_for(x.from->session).misses +=
-      static_cast<uint16_t>(found.results.size() - accounts.size());
-  });
+      static_cast<uint16_t>(std::ssize(found.results) - std::ssize(accounts) - absent);
+  };
+  read_seen(io_, *x.from, std::move(queries), false, show,
+            wire::has_extra(body.with, people_of_page));
 }
 
 void finder::decide(const waiting_request& x, const wire::find_people& body) {

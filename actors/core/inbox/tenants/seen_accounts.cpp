@@ -14,7 +14,7 @@ std::optional<key> guest_entry_between(const origin& asker, user_id user,
 }
 
 void read_seen(inbox_io& io, const origin& asker, std::vector<query> queries, bool latest,
-               std::function<void(const rows&)> then) {
+               std::function<void(const rows&)> then, bool partial) {
   if (queries.empty())
     return then({});
   auto sort_out = [&io, asker, then = std::move(then)](const rows& found) {
@@ -47,7 +47,7 @@ void read_seen(inbox_io& io, const origin& asker, std::vector<query> queries, bo
     };
     io.load_elsewhere(std::move(entries), keep_guests, true);
   };
-  io.load_elsewhere(std::move(queries), sort_out, latest);
+  io.load_elsewhere(std::move(queries), sort_out, latest, partial);
 }
 
 } // namespace parley::core

@@ -16,6 +16,6 @@ std::optional<key> guest_entry_between(const origin& asker, user_id user, const 
 
 /// Like inbox_io::load_elsewhere, but the accounts that `asker` does not see are not found.
 void read_seen(inbox_io& io, const origin& asker, std::vector<query> queries, bool latest,
-               std::function<void(const rows&)> then);
+               std::function<void(const rows&)> then, bool partial = false);
 
 } // namespace parley::core
