@@ -2019,18 +2019,18 @@ export const ServerFrame_Conversation_Kind = { names: [
 export interface ServerFrame_ConversationsPage {
   conversations: ServerFrame_Conversation[]; more: boolean; total: number; unread: bigint; muted_unread: bigint;
   mentions: number; people: ServerFrame_UserProfile[]; badge: number; cursor: string; removed: Id[];
-  more_changes: boolean; too_old: boolean;
+  more_changes: boolean; too_old: boolean; partial: boolean;
 }
 export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage> =
   struct(4, 4, 0, () => [
     ["conversations", { list: ServerFrame_Conversation }, 0], ["more", "Bool", 0], ["total", "Uint32", 1],
     ["unread", "BigUint64", 1], ["muted_unread", "BigUint64", 2], ["mentions", "Uint32", 6],
     ["people", { list: ServerFrame_UserProfile }, 1], ["badge", "Uint32", 7], ["cursor", "Text", 2],
-    ["removed", { list: Id }, 3], ["more_changes", "Bool", 1], ["too_old", "Bool", 2],
+    ["removed", { list: Id }, 3], ["more_changes", "Bool", 1], ["too_old", "Bool", 2], ["partial", "Bool", 3],
   ], {
     $: { shape: "NextPage" }, more: { json: "" }, people: { optional: true }, badge: { optional: true },
     cursor: { optional: true }, removed: { optional: true }, more_changes: { optional: true },
-    too_old: { optional: true },
+    too_old: { optional: true }, partial: { optional: true },
   });
 
 export interface ServerFrame_Delivery {
@@ -2143,13 +2143,15 @@ export const ServerFrame_Found: Struct<ServerFrame_Found> =
   });
 
 export interface ServerFrame_FoundAll {
-  records: Uint8Array[]; next: Uint8Array; people: ServerFrame_UserProfile[];
+  records: Uint8Array[]; next: Uint8Array; people: ServerFrame_UserProfile[]; partial: boolean;
 }
 export const ServerFrame_FoundAll: Struct<ServerFrame_FoundAll> =
-  struct(0, 3, 0, () => [
+  struct(1, 3, 0, () => [
     ["records", { list: "Data" }, 0], ["next", "Data", 1], ["people", { list: ServerFrame_UserProfile }, 2],
+    ["partial", "Bool", 0],
   ], {
     records: { json: "messages", form: "message" }, next: { optional: true }, people: { optional: true },
+    partial: { optional: true },
   });
 
 export interface ServerFrame_Hidden {
@@ -2581,13 +2583,13 @@ export const ServerFrame_Scheduled: Struct<ServerFrame_Scheduled> =
   });
 
 export interface ServerFrame_ScheduledPage {
-  scheduled: ServerFrame_Scheduled[]; next: Uint8Array;
+  scheduled: ServerFrame_Scheduled[]; next: Uint8Array; partial: boolean;
 }
 export const ServerFrame_ScheduledPage: Struct<ServerFrame_ScheduledPage> =
-  struct(0, 2, 0, () => [
-    ["scheduled", { list: ServerFrame_Scheduled }, 0], ["next", "Data", 1],
+  struct(1, 2, 0, () => [
+    ["scheduled", { list: ServerFrame_Scheduled }, 0], ["next", "Data", 1], ["partial", "Bool", 0],
   ], {
-    next: { optional: true },
+    next: { optional: true }, partial: { optional: true },
   });
 
 export interface ServerFrame_Sent {
@@ -2687,13 +2689,13 @@ export const ServerFrame_Typing: Struct<ServerFrame_Typing> =
   });
 
 export interface ServerFrame_UnreadThreadsPage {
-  threads: ServerFrame_Thread[]; next: Uint8Array;
+  threads: ServerFrame_Thread[]; next: Uint8Array; partial: boolean;
 }
 export const ServerFrame_UnreadThreadsPage: Struct<ServerFrame_UnreadThreadsPage> =
-  struct(0, 2, 0, () => [
-    ["threads", { list: ServerFrame_Thread }, 0], ["next", "Data", 1],
+  struct(1, 2, 0, () => [
+    ["threads", { list: ServerFrame_Thread }, 0], ["next", "Data", 1], ["partial", "Bool", 0],
   ], {
-    next: { optional: true },
+    next: { optional: true }, partial: { optional: true },
   });
 
 export interface ServerFrame_Usage {

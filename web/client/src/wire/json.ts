@@ -1225,6 +1225,11 @@ export type ConversationsPage = {
   more_changes?: boolean;
   /** The node cannot tell what has changed since that cursor. This is the first page of the list. */
   too_old?: boolean;
+  /**
+   * A part of the cluster is unavailable. The rows of its conversations may be out of date and lack their last message,
+   * so the order, the filters and the totals may be wrong, too.
+   */
+  partial?: boolean;
   /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
@@ -1949,6 +1954,8 @@ export type FoundAll = {
   /** The `page` of the next request. A page that has it may be short or empty. */
   next?: Bytes;
   people?: Profile[];
+  /** A part of the cluster is unavailable. Its conversations are left for the last pages. */
+  partial?: boolean;
 };
 
 /** Downloads a piece of the file that a user's profile names. */
@@ -4630,6 +4637,8 @@ export type ScheduledPage = {
   scheduled: Scheduled[];
   /** The `page` of the next request. A page that has it may be short or empty. */
   next?: Bytes;
+  /** A part of the cluster is unavailable. Its conversations are left for the last pages. */
+  partial?: boolean;
 };
 
 /**
@@ -5429,6 +5438,8 @@ export type UnreadThreadsPage = {
   threads: Thread[];
   /** The `page` of the next request. A page that has it may be short or empty. */
   next?: Bytes;
+  /** A part of the cluster is unavailable. Its conversations are left for the last pages. */
+  partial?: boolean;
 };
 
 /** Lists the threads with unread replies that the user follows, in all conversations. */

@@ -955,6 +955,9 @@ class ConversationsPage(Model):
     too_old: bool | None = None
     """The node cannot tell what has changed since that cursor. This is the first page of the
     list."""
+    partial: bool | None = None
+    """A part of the cluster is unavailable. The rows of its conversations may be out of date and
+    lack their last message, so the order, the filters and the totals may be wrong, too."""
     next: str | None = None
     """The `page` of the next request. It is left out on the last page."""
 
@@ -1409,6 +1412,8 @@ class FoundAll(Model):
     next: str | None = None
     """The `page` of the next request. A page that has it may be short or empty."""
     people: list[Profile] | None = None
+    partial: bool | None = None
+    """A part of the cluster is unavailable. Its conversations are left for the last pages."""
 
 
 class Grown(Model):
@@ -3581,6 +3586,8 @@ class ScheduledPage(Model):
     scheduled: list[Scheduled]
     next: str | None = None
     """The `page` of the next request. A page that has it may be short or empty."""
+    partial: bool | None = None
+    """A part of the cluster is unavailable. Its conversations are left for the last pages."""
 
 
 class Sealed(Model):
@@ -4269,6 +4276,8 @@ class UnreadThreadsPage(Model):
     threads: list[Thread]
     next: str | None = None
     """The `page` of the next request. A page that has it may be short or empty."""
+    partial: bool | None = None
+    """A part of the cluster is unavailable. Its conversations are left for the last pages."""
 
 
 class UnsealedText(Model):

@@ -741,10 +741,10 @@ final class Conversation extends Model {
 final class ConversationsPage extends Model {
   ConversationsPage({required List<Conversation> conversations, required int total, required int unread, required
       int mutedUnread, required int mentions, List<Profile>? people, int? badge, String? cursor, List<String>?
-      removed, bool? moreChanges, bool? tooOld, String? next}) : super(fieldsOf({'conversations': conversations,
-      'total': total, 'unread': unread, 'muted_unread': mutedUnread, 'mentions': mentions, 'people': people,
-      'badge': badge, 'cursor': cursor, 'removed': removed, 'more_changes': moreChanges, 'too_old': tooOld, 'next':
-      next}));
+      removed, bool? moreChanges, bool? tooOld, bool? partial, String? next}) : super(fieldsOf({'conversations':
+      conversations, 'total': total, 'unread': unread, 'muted_unread': mutedUnread, 'mentions': mentions, 'people':
+      people, 'badge': badge, 'cursor': cursor, 'removed': removed, 'more_changes': moreChanges, 'too_old': tooOld,
+      'partial': partial, 'next': next}));
   const ConversationsPage.fromJson(super.json);
   List<Conversation> get conversations => readList(json['conversations'], (x) => Conversation.fromJson(x as Json));
   /// The number of conversations on all pages of this list.
@@ -769,6 +769,9 @@ final class ConversationsPage extends Model {
   bool? get moreChanges => json['more_changes'] == null ? null : json['more_changes'] as bool;
   /// The node cannot tell what has changed since that cursor. This is the first page of the list.
   bool? get tooOld => json['too_old'] == null ? null : json['too_old'] as bool;
+  /// A part of the cluster is unavailable. The rows of its conversations may be out of date and lack their last
+  /// message, so the order, the filters and the totals may be wrong, too.
+  bool? get partial => json['partial'] == null ? null : json['partial'] as bool;
   /// The `page` of the next request. It is left out on the last page.
   String? get next => json['next'] == null ? null : json['next'] as String;
 }
@@ -988,14 +991,16 @@ final class Found extends Model {
 
 /// Messages that were found in several conversations.
 final class FoundAll extends Model {
-  FoundAll({required List<Message> messages, String? next, List<Profile>? people}) : super(fieldsOf({'messages':
-      messages, 'next': next, 'people': people}));
+  FoundAll({required List<Message> messages, String? next, List<Profile>? people, bool? partial}) :
+      super(fieldsOf({'messages': messages, 'next': next, 'people': people, 'partial': partial}));
   const FoundAll.fromJson(super.json);
   /// The messages, newest first.
   List<Message> get messages => readList(json['messages'], (x) => Message.fromJson(x as Json));
   /// The `page` of the next request. A page that has it may be short or empty.
   String? get next => json['next'] == null ? null : json['next'] as String;
   List<Profile>? get people => json['people'] == null ? null : readList(json['people'], (x) => Profile.fromJson(x as Json));
+  /// A part of the cluster is unavailable. Its conversations are left for the last pages.
+  bool? get partial => json['partial'] == null ? null : json['partial'] as bool;
 }
 
 /// The number of bytes of the growing text that the node holds. The next piece begins at this offset.
@@ -1843,12 +1848,14 @@ final class Scheduled extends Model {
 
 /// Scheduled messages.
 final class ScheduledPage extends Model {
-  ScheduledPage({required List<Scheduled> scheduled, String? next}) : super(fieldsOf({'scheduled': scheduled,
-      'next': next}));
+  ScheduledPage({required List<Scheduled> scheduled, String? next, bool? partial}) : super(fieldsOf({'scheduled':
+      scheduled, 'next': next, 'partial': partial}));
   const ScheduledPage.fromJson(super.json);
   List<Scheduled> get scheduled => readList(json['scheduled'], (x) => Scheduled.fromJson(x as Json));
   /// The `page` of the next request. A page that has it may be short or empty.
   String? get next => json['next'] == null ? null : json['next'] as String;
+  /// A part of the cluster is unavailable. Its conversations are left for the last pages.
+  bool? get partial => json['partial'] == null ? null : json['partial'] as bool;
 }
 
 /// Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md has
@@ -2254,12 +2261,14 @@ final class UnknownMessage extends Message {
 
 /// Threads with unread replies. Those of the most recently active conversation come first.
 final class UnreadThreadsPage extends Model {
-  UnreadThreadsPage({required List<Thread> threads, String? next}) : super(fieldsOf({'threads': threads, 'next':
-      next}));
+  UnreadThreadsPage({required List<Thread> threads, String? next, bool? partial}) : super(fieldsOf({'threads':
+      threads, 'next': next, 'partial': partial}));
   const UnreadThreadsPage.fromJson(super.json);
   List<Thread> get threads => readList(json['threads'], (x) => Thread.fromJson(x as Json));
   /// The `page` of the next request. A page that has it may be short or empty.
   String? get next => json['next'] == null ? null : json['next'] as String;
+  /// A part of the cluster is unavailable. Its conversations are left for the last pages.
+  bool? get partial => json['partial'] == null ? null : json['partial'] as bool;
 }
 
 /// The file is now durable, and messages may name it.

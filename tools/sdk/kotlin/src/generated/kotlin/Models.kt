@@ -1590,16 +1590,31 @@ data class ConversationsPage(
     @SerialName("more_changes") val moreChanges: Boolean? = null,
     /** The node cannot tell what has changed since that cursor. This is the first page of the list. */
     @SerialName("too_old") val tooOld: Boolean? = null,
+    /**
+     * A part of the cluster is unavailable. The rows of its conversations may be out of date and lack their
+     * last message, so the order, the filters and the totals may be wrong, too.
+     */
+    val partial: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
         people: List<Profile>?, badge: Long?, next: String?) : this(conversations, total, unread, mutedUnread,
-        mentions, people, badge, next, null, null, null, null)
+        mentions, people, badge, next, null, null, null, null, null)
 
     fun copy(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
         people: List<Profile>?, badge: Long?, next: String?): ConversationsPage = copy(conversations, total, unread,
-        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld)
+        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld, partial)
+
+    constructor(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
+        people: List<Profile>?, badge: Long?, next: String?, cursor: String?, removed: List<String>?,
+        moreChanges: Boolean?, tooOld: Boolean?) : this(conversations, total, unread, mutedUnread, mentions, people,
+        badge, next, cursor, removed, moreChanges, tooOld, null)
+
+    fun copy(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
+        people: List<Profile>?, badge: Long?, next: String?, cursor: String?, removed: List<String>?,
+        moreChanges: Boolean?, tooOld: Boolean?): ConversationsPage = copy(conversations, total, unread,
+        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld, partial)
 }
 
 /** Creates a room. */
@@ -2180,7 +2195,16 @@ data class FoundAll(
     /** The `page` of the next request. A page that has it may be short or empty. */
     val next: String? = null,
     val people: List<Profile>? = null,
-)
+    /** A part of the cluster is unavailable. Its conversations are left for the last pages. */
+    val partial: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(messages: List<Message>, next: String?, people: List<Profile>?) : this(messages, next, people, null)
+
+    fun copy(messages: List<Message>, next: String?, people: List<Profile>?): FoundAll = copy(messages, next,
+        people, partial)
+}
 
 /** The number of bytes of the growing text that the node holds. The next piece begins at this offset. */
 @Serializable
@@ -4995,7 +5019,15 @@ data class ScheduledPage(
     val scheduled: List<Scheduled>,
     /** The `page` of the next request. A page that has it may be short or empty. */
     val next: String? = null,
-)
+    /** A part of the cluster is unavailable. Its conversations are left for the last pages. */
+    val partial: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(scheduled: List<Scheduled>, next: String?) : this(scheduled, next, null)
+
+    fun copy(scheduled: List<Scheduled>, next: String?): ScheduledPage = copy(scheduled, next, partial)
+}
 
 /**
  * Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md
@@ -5941,7 +5973,15 @@ data class UnreadThreadsPage(
     val threads: List<Thread>,
     /** The `page` of the next request. A page that has it may be short or empty. */
     val next: String? = null,
-)
+    /** A part of the cluster is unavailable. Its conversations are left for the last pages. */
+    val partial: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(threads: List<Thread>, next: String?) : this(threads, next, null)
+
+    fun copy(threads: List<Thread>, next: String?): UnreadThreadsPage = copy(threads, next, partial)
+}
 
 /** The text of a sealed message. */
 @Serializable

@@ -797,6 +797,9 @@ public struct ConversationsPage: JSONRecord {
     public var moreChanges: Bool? { field("more_changes") }
     /// The node cannot tell what has changed since that cursor. This is the first page of the list.
     public var tooOld: Bool? { field("too_old") }
+    /// A part of the cluster is unavailable. The rows of its conversations may be out of date and lack their last
+    /// message, so the order, the filters and the totals may be wrong, too.
+    public var partial: Bool? { field("partial") }
     /// The `page` of the next request. It is left out on the last page.
     public var next: String? { field("next") }
 }
@@ -1058,6 +1061,8 @@ public struct FoundAll: JSONRecord {
     /// The `page` of the next request. A page that has it may be short or empty.
     public var next: String? { field("next") }
     public var people: [Profile]? { field("people") }
+    /// A part of the cluster is unavailable. Its conversations are left for the last pages.
+    public var partial: Bool? { field("partial") }
 }
 
 /// The number of bytes of the growing text that the node holds. The next piece begins at this offset.
@@ -1977,6 +1982,8 @@ public struct ScheduledPage: JSONRecord {
     public var scheduled: [Scheduled] { field("scheduled") }
     /// The `page` of the next request. A page that has it may be short or empty.
     public var next: String? { field("next") }
+    /// A part of the cluster is unavailable. Its conversations are left for the last pages.
+    public var partial: Bool? { field("partial") }
 }
 
 /// Content that is encrypted end to end, so that only the members' devices can read it. docs/build/sealed.md
@@ -2477,6 +2484,8 @@ public struct UnreadThreadsPage: JSONRecord {
     public var threads: [ReplyThread] { field("threads") }
     /// The `page` of the next request. A page that has it may be short or empty.
     public var next: String? { field("next") }
+    /// A part of the cluster is unavailable. Its conversations are left for the last pages.
+    public var partial: Bool? { field("partial") }
 }
 
 /// The file is now durable, and messages may name it.
