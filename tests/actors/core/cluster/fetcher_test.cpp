@@ -26,8 +26,9 @@ struct fixture {
   fetcher::time now = 1h;
   fetcher_actions out;
 
-  void begin() {
+  void begin(bool partial = false) {
     load what{{5}, 77, {{keys::messages(here, 1, 9)}, {keys::messages(there, 1, 9)}}};
+    what.partial = partial;
     known.begin(1, what, now, out);
   }
 
@@ -84,6 +85,36 @@ BOOST_AUTO_TEST_CASE(what_does_not_come_in_time_is_given_up_once) {
   known.add(one_row(out.loads[0].second.token, here), out);
   known.tick(now + 2 * limits::fetch_within, out);
   BOOST_TEST(out.answers.size() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(a_partial_load_has_the_shards_that_answered_and_names_the_others) {
+  begin(true);
+  known.add(one_row(out.loads[0].second.token, here), out);
+  known.tick(now + limits::fetch_within, out);
+  BOOST_REQUIRE(out.answers.size() == 1u);
+  auto& found = out.answers[0].second;
+  BOOST_TEST((found.code == ec::none));
+  BOOST_TEST(found.absent == mask_of(shard_of(there)));
+  BOOST_TEST(found.results.at(0).size() == 1u);
+  BOOST_TEST(found.results.at(1).empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_partial_load_waits_for_an_election_but_not_for_a_shard_that_is_down) {
+  auto waits = [this] {
+    out = {};
+    begin(true);
+    known.add(one_row(out.loads[0].second.token, here), out);
+    auto result = out.answers.empty();
+    known.tick(now += limits::fetch_within, out);
+    return result;
+  };
+  leader = {};
+  BOOST_TEST(waits());
+  BOOST_TEST(!waits());
+  leader = {3};
+  known.tick(now, out);
+  leader = {};
+  BOOST_TEST(waits());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -32,6 +32,7 @@ struct inbox_on_disk {
   uint64_t held = 0;               ///< The last of that.
   bool holds_other_shards = false; ///< The latest rows of other shards wait in `held_rows`.
   std::vector<rows> held_rows;
+  shard_mask down = 0; ///< Loads from these shards end as the fetcher ends them.
 
   virtual ~inbox_on_disk() = default;
 
@@ -74,8 +75,16 @@ struct inbox_on_disk {
     for (auto& x : out.loads) {
       rows found{x.token, ec::none, {}};
       queries_made += x.queries.size();
-      for (auto& query : x.queries)
-        BOOST_REQUIRE(run_query(disk, query, found.results.emplace_back()).ok());
+      for (auto& query : x.queries) {
+        auto& result = found.results.emplace_back();
+        auto shard = mask_of({keys::group_of(query.range.from).value});
+        if ((down & shard) == 0)
+          BOOST_REQUIRE(run_query(disk, query, result).ok());
+        else if (x.partial)
+          found.absent |= shard;
+        else
+          found.code = ec::retry;
+      }
       if (holds_other_shards && x.latest)
         held_rows.push_back(std::move(found));
       else
