@@ -115,9 +115,23 @@ private:
     queries.run(io_, true, [self = shared_from_this()](bool) { self->read_previews(); });
   }
 
+  /// An edit would be a later record, and any other change of the message would have ended the
+  /// rest. So every replica that has the record has the preview, and no leader needs to be asked.
+  static bool is_own_preview(const list_row& x, const room_rows& found) {
+    auto head = x.entry.head;
+    if (!is_settled(x) || x.entry.preview != head || found.last_seq() != head
+        || head < x.entry.first || head == 0)
+      return false;
+    auto message = written(found.last[0].value);
+    return message && !message->apart;
+  }
+
   void read_previews() {
     if (!options_.previews)
       return finish();
+    for (size_t i = 0; i < found_.size(); ++i)
+      if (is_own_preview((*rows_)[i], found_[i]))
+        (*rows_)[i].preview = found_[i].last[0].value;
     find_previews(state_, io_, rows_, [self = shared_from_this()](bool ok) {
       ok ? self->finish() : self->then_(nullptr);
     });
