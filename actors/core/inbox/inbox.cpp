@@ -435,6 +435,7 @@ void inbox::on(const tick& x) {
   if (state_.list.absent.all() != 0)
     delivery_.seed_new_devices();
   rests_.tick();
+  store_.tick();
   probe_.tick();
   list_.tick();
   if (system_)
@@ -452,9 +453,10 @@ void inbox::on(const tick& x) {
 std::chrono::microseconds inbox::next_deadline() const {
   if (end_.has_begun())
     return never;
-  return earliest(system_ ? system_->tenant.deadline() : never, probe_.deadline(), list_.deadline(),
-                  heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
-                  presence_.deadline(), delivery_.deadline(), rests_.deadline(), pushes_.deadline(),
+  return earliest(system_ ? system_->tenant.deadline() : never, store_.deadline(),
+                  probe_.deadline(), list_.deadline(), heads_.deadline(), cursors_.deadline(),
+                  receipts_.deadline(), presence_.deadline(), delivery_.deadline(),
+                  rests_.deadline(), pushes_.deadline(),
                   state_.devices.empty() ? passivation_at() : contacts_.deadline());
 }
 

@@ -154,8 +154,10 @@ void inbox::attached(online_device& x) {
       state_.list.set_head_known(known, false);
   state_.list.receipts_changed = true;
   store_.read_backlog(x);
+  // In a cluster, reading the notes asks every node. An app that starts asks for its list next.
+  auto lists_next = state_.in_cluster && x.who->row_updates && x.seeded && !x.taken_back;
   if (!others)
-    store_.read_notes();
+    lists_next ? store_.read_notes_with_list() : store_.read_notes();
   if (!state_.list.loading)
     x.resume = std::vector<wire::cursor>{};
   delivery_.begin(x);

@@ -10,6 +10,9 @@ namespace parley::core {
 
 namespace {
 
+/// A mobile client's round trip. Its missed messages wait so long at most.
+constexpr std::chrono::milliseconds list_expected_within{250};
+
 std::vector<query> note_queries(user_id user, shard_mask shards) {
   std::vector<query> result;
   for (uint8_t i = 0; i < shard_count; ++i)
@@ -244,10 +247,26 @@ void list_store::read_backlog(online_device& x) {
 // -- change notes -----------------------------------------------------------------------------
 
 void list_store::read_notes(shard_mask shards) {
-  if (!state_.list.indexed)
+  if (notes_job_ != 0)
+    shards = UINT64_MAX;
+  else if (!state_.list.indexed)
     return;
-  shards &= state_.account->list_index.shards & ~state_.list.absent.all();
-  load_notes(note_queries(state_.id, shards), shards, begin_job());
+  notes_due_at_ = never;
+  auto job = notes_job_ != 0 ? std::exchange(notes_job_, 0) : begin_job();
+  shards &= state_.list.indexed ? state_.account->list_index.shards & ~state_.list.absent.all() : 0;
+  load_notes(note_queries(state_.id, shards), shards, job);
+}
+
+void list_store::read_notes_with_list() {
+  if (!state_.list.indexed || notes_job_ != 0)
+    return;
+  notes_job_ = begin_job();
+  notes_due_at_ = state_.now.steady + list_expected_within;
+}
+
+void list_store::tick() {
+  if (state_.now.steady >= notes_due_at_)
+    read_notes();
 }
 
 void list_store::load_notes(std::vector<query> queries, shard_mask shards, uint64_t job) {

@@ -67,11 +67,19 @@ public:
   /// absent shards, whose notes are read when they return.
   void read_notes(shard_mask shards = UINT64_MAX);
 
+  /// The same, together with the next list, or after a short wait for one.
+  void read_notes_with_list();
+
   /// Activates the conversations of which a device lacks messages.
   void read_backlog(online_device& x);
 
   /// Calls `then` when the activations that are now under way have ended.
   void when_loaded(continuation then);
+
+  void tick();
+  std::chrono::microseconds deadline() const noexcept {
+    return notes_due_at_;
+  }
 
 private:
   /// Decides from the stored cursor of this session whether a conversation is activated.
@@ -97,6 +105,8 @@ private:
   uint32_t writes_ = 0; ///< Changes of the index that are not durable yet.
   uint32_t waiting_reads_ = 0;
   uint64_t last_job_ = 0;
+  uint64_t notes_job_ = 0; ///< It waits for a list until `notes_due_at_`.
+  std::chrono::microseconds notes_due_at_ = never;
   std::set<uint64_t> jobs_;
   std::vector<std::pair<uint64_t, continuation>> waiters_; ///< Each with the last job before it.
 };

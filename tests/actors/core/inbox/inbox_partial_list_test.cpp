@@ -296,6 +296,20 @@ BOOST_AUTO_TEST_CASE(a_page_gets_the_profiles_of_all_shards_that_answer) {
   BOOST_TEST(found[0].name == "bob");
 }
 
+BOOST_AUTO_TEST_CASE(an_app_that_starts_gets_its_missed_messages_with_its_list_or_without_one) {
+  add_rooms(10);
+  wire::login login{"ada", {}, "token 7", {}};
+  login.row_updates = true;
+  for (auto lists : {true, false}) {
+    restart();
+    auto room = lists ? 1u : 2u;
+    store_with_note(room);
+    say(phone, login);
+    lists ? void(page()) : pass_time();
+    BOOST_TEST(was_pushed(phone, room));
+  }
+}
+
 BOOST_AUTO_TEST_CASE(the_totals_are_the_sum_of_rows_that_change_while_their_page_is_read) {
   add_rooms(2);
   log_in();
