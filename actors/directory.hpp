@@ -4,6 +4,7 @@
 #include "actors/core/base/clock_watch.hpp"
 #include "actors/core/cluster/copy_turns.hpp"
 #include "actors/core/cluster/load_source.hpp"
+#include "actors/core/cluster/read_view.hpp"
 #include "actors/core/inbox/logins/login_rules.hpp"
 #include "actors/core/inbox/logins/token_keys.hpp"
 #include "actors/core/inbox/people/stranger_rules.hpp"
@@ -139,6 +140,7 @@ struct directory : core::session_commons {
     std::atomic<uint64_t> own_term{0}; ///< The term in which this node leads; 0 if it does not.
     std::atomic<uint64_t> purged_before{0}; ///< The purger wants earlier entries out of the log.
     std::atomic<uint64_t> lag{0};           ///< As in core::replica::lag.
+    core::shared_read_view reads;
   };
   std::array<group_view, group_count> groups;
   std::shared_ptr<core::copy_turns> copy_turns = std::make_shared<core::copy_turns>();

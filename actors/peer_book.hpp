@@ -73,6 +73,16 @@ public:
     return at == infos_.end() ? std::nullopt : std::optional{at->second};
   }
 
+  /// The nodes that can be reached and that answer a `node_read_request`.
+  std::vector<node_id> with_node_reads() const {
+    std::shared_lock guard{mutex_};
+    std::vector<node_id> result;
+    for (auto& [id, x] : infos_)
+      if (x.node_reads)
+        result.push_back(id);
+    return result;
+  }
+
   /// How often what nodes say of themselves has changed.
   uint64_t client_addresses_changed() const noexcept {
     return infos_changed_.load(std::memory_order_relaxed);

@@ -95,6 +95,10 @@ struct PeerFrame {
       # bytes: an AdminRequest `atNodes` whose request id is a ticket. Only for nodes that can read format 11.
       answer @13;
       # bytes: the AdminReply of the node that was asked, with the ticket.
+      nodeReadRequest @14;
+      # bytes: a ReadRequest for any shards that the receiver leads, or for none. Only for nodes with `nodeReads`.
+      nodeReadReply @15;
+      # bytes: a NodeReadReply.
     }
   }
 }
@@ -124,6 +128,8 @@ struct Door {
   # The options that all nodes should have alike.
   health @10 :HealthReport $sparse;
   # Builds before 0.6.0 send none.
+  nodeReads @11 :Bool;
+  # It answers a `nodeReadRequest`.
 
   struct Setting {
     name @0 :Text;
@@ -223,6 +229,20 @@ struct ReadReply {
   # An ErrorCode of client.capnp: nothing could be read.
   results @2 :List(Data) $byHand;
   # An Entry for each query.
+}
+
+struct NodeReadReply {
+  # Rows of several shards. No majority has confirmed that the sender still leads them.
+  found @0 :ReadReply;
+  terms @1 :List(UInt64);
+  # The sender's Raft term in each group. 0: it has no replica.
+  led @2 :List(Led);
+  # The groups that were read. The results of other queries are empty.
+
+  struct Led {
+    group @0 :UInt8;
+    servers @1 :List(Server);
+  }
 }
 
 struct FileLetter {

@@ -7,13 +7,17 @@
 
 namespace parley {
 
-fetcher_state::fetcher_state(fetcher_actor::pointer self)
-    : self(self), core_{[this](group_id id) {
-        auto& group = dir->groups[id.value];
-        auto leader = group.leader.load();
-        return core::row_place{group.current, leader == dir->self.value, {leader}};
-      }} {
-  // nop
+void fetcher_state::start(directory_ptr of_node) {
+  dir = std::move(of_node);
+  auto place_of = [this](group_id id) {
+    auto& group = dir->groups[id.value];
+    auto leader = group.leader.load();
+    return core::row_place{group.current, leader == dir->self.value, {leader}};
+  };
+  auto view_of = [this](group_id id) { return dir->groups[id.value].reads.get(); };
+  auto peers = [this] { return dir->peers.with_node_reads(); };
+  core_.emplace(place_of, core::node_access{dir->self, view_of, peers});
+  self->send(self, tick{});
 }
 
 void fetcher_state::begin(const load& x) {
@@ -22,24 +26,25 @@ void fetcher_state::begin(const load& x) {
     return;
   readers_.emplace(++tickets_, std::move(reader));
   core::fetcher_actions out;
-  core_.begin(tickets_, x, now_of(self).steady, out);
+  core_->begin(tickets_, x, now_of(self).steady, out);
   carry_out(std::move(out));
 }
 
 void fetcher_state::add(rows&& x) {
   core::fetcher_actions out;
-  core_.add(std::move(x), out);
+  core_->add(std::move(x), out);
   carry_out(std::move(out));
 }
 
 void fetcher_state::hear(const peer_message& x) {
-  if (auto found = decode_rows(x.what.bytes.bytes()))
-    add(*std::move(found));
+  core::fetcher_actions out;
+  core_->receive(x.from, x.what, out);
+  carry_out(std::move(out));
 }
 
 void fetcher_state::tick_now() {
   core::fetcher_actions out;
-  core_.tick(now_of(self).steady, out);
+  core_->tick(now_of(self).steady, out);
   carry_out(std::move(out));
   self->delayed_send(self, limits::fetch_again_after, tick{});
 }
@@ -47,7 +52,7 @@ void fetcher_state::tick_now() {
 void fetcher_state::carry_out(core::fetcher_actions&& out) {
   for (auto& [group, x] : out.loads)
     if (x.latest)
-      self->send(dir->replicas[group.value], std::move(x)); // Once it is known to lead still.
+      self->send(dir->replicas[group.value], std::move(x));
     else
       self->send(dir->history_of({group.value}), std::move(x));
   for (auto& [to, message] : out.messages)
@@ -59,8 +64,7 @@ void fetcher_state::carry_out(core::fetcher_actions&& out) {
 
 fetcher_actor::behavior_type fetcher(self_of<fetcher_actor, fetcher_state> self,
                                      directory_ptr dir) {
-  self->state.dir = std::move(dir);
-  self->send(self, tick{});
+  self->state.start(std::move(dir));
   return {
     [self](load& x) { self->state.begin(x); },
     [self](rows& x) { self->state.add(std::move(x)); },

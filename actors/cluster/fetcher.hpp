@@ -6,20 +6,24 @@
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
+#include <optional>
 #include <unordered_map>
 
 namespace parley {
 
-/// Loads what this node has no replica of. core::fetcher decides, this carries:
-/// to history, to the peers, to who asked.
+/// Loads what this node has no replica of, and answers other nodes' reads of several shards.
+/// core::fetcher decides, this carries: to history, to the peers, to who asked.
 ///
 /// Lifecycle: one per node of a cluster, in the actor system of the nodes, as
 /// long as the node.
 struct fetcher_state {
   static constexpr const char* name = "fetcher";
 
-  explicit fetcher_state(fetcher_actor::pointer self);
+  explicit fetcher_state(fetcher_actor::pointer self) : self(self) {
+    // nop
+  }
 
+  void start(directory_ptr of_node);
   void begin(const load& x);
   void add(rows&& x);
   void hear(const peer_message& x);
@@ -31,7 +35,7 @@ struct fetcher_state {
 private:
   void carry_out(core::fetcher_actions&& out);
 
-  core::fetcher core_;
+  std::optional<core::fetcher> core_;
   std::unordered_map<core::fetch_ticket, reader_actor> readers_;
   core::fetch_ticket tickets_ = 0;
 };

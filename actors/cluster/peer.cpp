@@ -184,6 +184,8 @@ void peer_state::hand_on(peer_message&& x) {
     case node_message_kind::answer:
       return take_answer_of_node(*dir_, std::move(x));
     case node_message_kind::read_reply:
+    case node_message_kind::node_read_request:
+    case node_message_kind::node_read_reply:
       return self->send(dir_->fetcher, std::move(x));
     case node_message_kind::leading:
       self->send(dir_->controller, x);

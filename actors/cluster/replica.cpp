@@ -164,6 +164,7 @@ void replica_state::handle(const committed& x) {
 void replica_state::carry_out(core::replica_actions&& out) {
   if (!out.fatal.empty())
     end_process("event=replica-failed shard={} text={}", id_.value, out.fatal);
+  core_->publish(dir_->groups[id_.value].reads);
   for (auto& x : out.appends)
     self->send(dir_->journal, std::move(x));
   for (auto& [to, message] : out.messages)

@@ -42,6 +42,11 @@ inline constexpr auto farewell = 10s;
 inline constexpr auto fetch_again_after = 100ms;
 inline constexpr auto fetch_within = 2s;
 
+/// A read of several shards asks each node once. Shards are asked one by one if that has not
+/// succeeded in this time, or if a node's rows are larger than this.
+inline constexpr auto node_read_within = 500ms;
+inline constexpr size_t node_read_bytes = 1 << 20;
+
 /// Clients that were refused at the handshake of TLS are logged at most this
 /// often, with their number.
 inline constexpr auto log_refused_every = 1s;

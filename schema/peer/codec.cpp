@@ -1,5 +1,6 @@
 #include "schema/peer.mapping.hpp"
 #include "schema/peer/file_message.hpp"
+#include "schema/peer/node_read.hpp"
 #include "schema/peer/peer_frame.hpp"
 #include "schema/peer/shard_copy.hpp"
 #include "schema/peer/shard_read.hpp"
@@ -93,6 +94,7 @@ PARLEY_CODEC(copy_page, raft::schema::CopyPage, decode_copy_page)
 PARLEY_CODEC(copy_request, raft::schema::CopyRequest, decode_copy_request)
 PARLEY_CODEC(file_message, raft::schema::FileLetter, decode_file_message)
 PARLEY_CODEC(node_info, raft::schema::Door, decode_node_info)
+PARLEY_CODEC(node_rows, raft::schema::NodeReadReply, decode_node_rows)
 PARLEY_CODEC(peer_refusal, raft::schema::PeerRefusal, decode_peer_refusal)
 PARLEY_CODEC(read_request, raft::schema::ReadRequest, decode_read_request)
 PARLEY_CODEC(rows, raft::schema::ReadReply, decode_rows)

@@ -35,6 +35,9 @@ enum class node_message_kind : uint16_t {
   purge,        ///< For the purger (admin.hpp); an outcome comes back.
   ask,          ///< An operator's question (admin::at_nodes).
   answer,       ///< The reply to it.
+
+  node_read_request, ///< Rows of several shards are wanted (node_read.hpp).
+  node_read_reply,
 };
 
 /// From a replica of a group to another.
@@ -111,6 +114,7 @@ struct node_info {
   uint16_t agreed = 0;                      ///< The format that it knows all stores to have.
   std::vector<shared_setting> settings{};
   std::optional<health_report> health{}; ///< Builds before 0.6.0 send none.
+  bool node_reads = true;                ///< It answers a `node_read_request`.
 
   friend bool operator==(const node_info&, const node_info&) = default;
 };

@@ -1,6 +1,7 @@
 #include "actors/core/mail/mail_codec.hpp"
 #include "schema/peer/cluster_map.hpp"
 #include "schema/peer/file_message.hpp"
+#include "schema/peer/node_read.hpp"
 #include "schema/peer/peer_frame.hpp"
 #include "schema/peer/raft_message.hpp"
 #include "schema/peer/shard_copy.hpp"
@@ -53,6 +54,7 @@ constexpr void (*kinds[])(const frame&) = {
   take_for<decode_cluster_map>,
   take_for_effects,
   take_for_mails,
+  take_for<decode_node_rows>,
 };
 
 } // namespace

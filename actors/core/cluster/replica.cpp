@@ -370,6 +370,14 @@ bool replica::is_written(uint64_t append) const {
   return writing_.empty() || append < writing_.front().append;
 }
 
+/// The group's own role may be ahead of `role_`, and of the rows that the journal was given.
+void replica::publish(shared_read_view& to) const {
+  auto term = group_ ? group_->term() : 0;
+  auto leads = group_ && role_.kind == raft::role_kind::leader && role_.term == term;
+  auto has_rows = [](const auto& x) { return x.write == 0; };
+  to.set(term, leads ? &group_->servers() : nullptr, std::ranges::none_of(writing_, has_rows));
+}
+
 void replica::end(const raft::proposal_end& x) {
   auto ended = proposed_.extract(x.token);
   if (ended.empty())

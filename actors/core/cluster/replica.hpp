@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/cluster/copy_turns.hpp"
+#include "actors/core/cluster/read_view.hpp"
 #include "actors/core/mail/mail.hpp"
 #include "persistence/backup/change_backlog.hpp"
 #include "persistence/raft/group.hpp"
@@ -156,6 +157,9 @@ public:
   bool has_current_rows() const {
     return holds_rows() && caught_up_with_ && is_written(*caught_up_with_);
   }
+
+  /// Call it after each step, before its actions are carried out.
+  void publish(shared_read_view& to) const;
 
   bool awaits_rows() const {
     return !holds_rows() && is_wanted(options_.group.self);
