@@ -209,15 +209,16 @@ std::string cluster_world::probe(size_t user, node_id at, node_id partner_at,
     if (std::ranges::count(live, shard_of(id)) != 0
         && !answers(wire::read_history{id, 1, 1, 0}, has_first))
       return "a read of the first message";
-  auto has_head = [chat, head](const wire::server_body& x) {
+  auto are_all_live = live.size() == shards().size();
+  auto has_head = [chat, head, are_all_live](const wire::server_body& x) {
     auto page = std::get_if<wire::conversations_page>(&x);
-    return page != nullptr && std::ranges::any_of(page->conversations, [&](auto& row) {
-             return row.id == chat && row.head > head;
-           });
+    return page != nullptr && page->conversations.size() == 2 && !(are_all_live && page->partial)
+           && std::ranges::any_of(page->conversations,
+                                  [&](auto& row) { return row.id == chat && row.head > head; });
   };
-  if (live.size() == shards().size() && !answers(wire::list_conversations{}, has_head))
+  if (!answers(wire::list_conversations{}, has_head))
     return "a list";
-  ++counts.of[live.size() == shards().size() ? "probes" : "probes beside a dead shard"];
+  ++counts.of[are_all_live ? "probes" : "probes beside a dead shard"];
   return {};
 }
 

@@ -50,10 +50,7 @@ void cluster_node::start() {
   keeper_ = own(map_keeper{});
   controller_.emplace(core::node_self{cluster_id, id, life, id.value}, keeper_, map);
   part_taker_ = own(part_taker{});
-  fetcher_.emplace([this](group_id x) {
-    auto leader = groups_[x].core->role().leader;
-    return core::row_place{has_current(x), leader == id, leader};
-  });
+  start_fetcher();
   auto turns = std::make_shared<core::copy_turns>();
   auto begin_group = [&](group_id of) {
     core::replica_options options;
@@ -303,12 +300,7 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
     if (source == core::load_source::replica)
       hand_to_replica(from, std::move(x), [this, as](load& y) { take(y.group, std::move(y), as); });
     else if (source == core::load_source::fetcher)
-      hand(from, {'F', 0, 0}, [this, as, x = std::move(x)] {
-        core::fetcher_actions out;
-        fetches_.emplace(++fetches_made_, as);
-        fetcher_->begin(fetches_made_, x, world_.now.steady, out);
-        carry_out(std::move(out));
-      });
+      hand(from, {'F', 0, 0}, [this, as, x = std::move(x)] { begin_fetch(as, x); });
     else
       hand(from, {'H', 0, 0}, [this, as, x = std::move(x)]() mutable { read(as, std::move(x)); });
   }

@@ -179,6 +179,12 @@ private:
     std::map<core::load_ticket, writer_id> readers;
     core::load_ticket tickets = 0;
     uint64_t handed = 0; ///< The last entry whose rows are in the journal, or were.
+    core::shared_read_view reads;
+  };
+
+  struct fetch {
+    writer_id reader;
+    std::vector<std::pair<shard_id, uint64_t>> acknowledged{}; ///< When it began.
   };
 
   /// What actors/cluster/peer.cpp holds.
@@ -241,6 +247,9 @@ private:
 
   // Who is in the cluster, and what is elsewhere.
   void carry_out(core::controller_actions&& out);
+  void start_fetcher();
+  void begin_fetch(writer_id reader, load x);
+  void check_freshness(const fetch& x, rows& found);
   void carry_out(core::fetcher_actions&& out);
   void meet(const parley::cluster_node& x);
   void look_after_map();
@@ -311,7 +320,7 @@ private:
   microseconds look_after_map_at_{};
   std::optional<core::fetcher> fetcher_;
   writer_id part_taker_;
-  std::map<core::fetch_ticket, writer_id> fetches_;
+  std::map<core::fetch_ticket, fetch> fetches_;
   core::fetch_ticket fetches_made_ = 0;
   std::vector<append> journal_;
   std::map<group_id, uint64_t> purged_before_;

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// What actors/cluster does but for replicas: links, who is in the cluster, and reads elsewhere.
+// What actors/cluster does but for replicas: links, and who is in the cluster.
 
 namespace parley::simulation {
 
@@ -145,11 +145,12 @@ void cluster_node::hear(const frame& bytes) {
       if (message.kind == node_message_kind::map || message.kind == node_message_kind::leading)
         hand(self, {'C', 0, 0}, [this, from, message] { take(from, message); });
     for (auto& message : came.messages)
-      if (message.kind == node_message_kind::read_reply)
-        hand(self, {'F', 0, 0}, [this, message = std::move(message)] {
+      if (message.kind == node_message_kind::read_reply
+          || message.kind == node_message_kind::node_read_request
+          || message.kind == node_message_kind::node_read_reply)
+        hand(self, {'F', 0, 0}, [this, from, message = std::move(message)] {
           core::fetcher_actions out;
-          if (auto found = decode_rows(message.bytes.bytes()))
-            fetcher_->add(*std::move(found), out);
+          fetcher_->receive(from, message, out);
           carry_out(std::move(out));
         });
       else if (message.kind == node_message_kind::info)
@@ -188,8 +189,7 @@ void cluster_node::refused(node_id by, const peer_refusal& x) {
   }
 }
 
-// -- who is in the cluster: what actors/cluster/controller.cpp and fetcher.cpp do
-// ------------------
+// -- who is in the cluster: what actors/cluster/controller.cpp does -------------------------------
 
 bool cluster_node::holds(group_id x) const {
   auto at = groups_.find(x);
@@ -276,27 +276,6 @@ void cluster_node::carry_out(core::controller_actions&& out) {
   }
   if (!out.end.empty())
     end(out.end);
-}
-
-void cluster_node::carry_out(core::fetcher_actions&& out) {
-  name self{'F', 0, 0};
-  for (auto& [of, x] : out.loads)
-    if (x.latest)
-      hand(self, {'L', of.value, 0},
-           [this, of = of, x = std::move(x)]() mutable { take(of, std::move(x), part_taker_); });
-    else
-      hand(self, {'H', 0, 0},
-           [this, x = std::move(x)]() mutable { read(part_taker_, std::move(x)); });
-  for (auto& [to, message] : out.messages) {
-    ++world_.counts.of["reads elsewhere"];
-    hand(self, {'P', to.value, 0},
-         [this, to = to, message = std::move(message)]() mutable { say(to, std::move(message)); });
-  }
-  for (auto& [ticket, found] : out.answers) {
-    auto reader = fetches_.extract(ticket).mapped();
-    hand(self, name_of(reader),
-         [this, reader, found = std::move(found)]() mutable { answer(reader, std::move(found)); });
-  }
 }
 
 void cluster_node::end(const std::string& why) {

@@ -97,6 +97,7 @@ void cluster_node::carry_out(group_id of, core::replica_actions&& out) {
     });
   }
   groups_[of].core->check_invariants();
+  groups_[of].core->publish(groups_[of].reads);
   for (auto& x : out.appends) {
     world_.note(id, [&] {
       return "shard " + std::to_string(of.value) + ": rows " + std::to_string(x.what.rows.size())
