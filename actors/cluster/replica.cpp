@@ -86,6 +86,7 @@ void replica_state::tick_now() {
   core_->purge_before(dir_->groups[id_.value].purged_before);
   core_->set_round_trip(dir_->peers.longest_round_trip());
   core_->tick(now(), out);
+  core_->publish(dir_->groups[id_.value].reads);
   carry_out(std::move(out));
   if (++ticks_ % (limits::raft_announce_every / limits::raft_tick) == 0)
     dir_->groups[id_.value].lag = core_->lag();
@@ -156,6 +157,7 @@ void replica_state::reply(rows& x) {
 void replica_state::handle(const committed& x) {
   core::replica_actions out;
   core_->step(x, now(), out);
+  core_->publish(dir_->groups[id_.value].reads);
   carry_out(std::move(out));
 }
 
@@ -164,7 +166,8 @@ void replica_state::handle(const committed& x) {
 void replica_state::carry_out(core::replica_actions&& out) {
   if (!out.fatal.empty())
     end_process("event=replica-failed shard={} text={}", id_.value, out.fatal);
-  core_->publish(dir_->groups[id_.value].reads);
+  if (!out.appends.empty() || out.role)
+    core_->publish(dir_->groups[id_.value].reads);
   for (auto& x : out.appends)
     self->send(dir_->journal, std::move(x));
   for (auto& [to, message] : out.messages)

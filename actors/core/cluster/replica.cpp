@@ -353,6 +353,7 @@ void replica::write(raft::output& from) {
 
 void replica::append_rows(effect&& what) {
   hand_to_journal(std::move(what), 0, true);
+  last_rows_ = appends_;
 }
 
 void replica::append_log(effect&& what, uint64_t write) {
@@ -373,9 +374,8 @@ bool replica::is_written(uint64_t append) const {
 /// The group's own role may be ahead of `role_`, and of the rows that the journal was given.
 void replica::publish(shared_read_view& to) const {
   auto term = group_ ? group_->term() : 0;
-  auto leads = group_ && role_.kind == raft::role_kind::leader && role_.term == term;
-  auto has_rows = [](const auto& x) { return x.write == 0; };
-  to.set(term, leads ? &group_->servers() : nullptr, std::ranges::none_of(writing_, has_rows));
+  auto leads = group_ && role_.kind == raft::role_kind::leader && role_.term == term && !changing_;
+  to.set(term, leads ? &group_->servers() : nullptr, is_written(last_rows_));
 }
 
 void replica::end(const raft::proposal_end& x) {

@@ -158,7 +158,7 @@ public:
     return holds_rows() && caught_up_with_ && is_written(*caught_up_with_);
   }
 
-  /// Call it after each step, before its actions are carried out.
+  /// Call it before carrying out actions with appends or a role, and after step() and tick().
   void publish(shared_read_view& to) const;
 
   bool awaits_rows() const {
@@ -294,6 +294,7 @@ private:
   std::deque<std::pair<uint64_t, std::vector<load_ticket>>> readable_; ///< By append.
 
   uint64_t appends_ = 0;
+  uint64_t last_rows_ = 0;                     ///< The last append with rows of the shard.
   std::optional<uint64_t> caught_up_with_;     ///< The append with which the rows become current.
   std::chrono::microseconds unlogged_since_{}; ///< `sent_at` of the oldest append not in the log.
   std::deque<written_up_to> writing_;

@@ -195,5 +195,18 @@ BOOST_AUTO_TEST_CASE(rows_that_are_too_large_for_one_reply_are_asked_for_by_shar
   BOOST_TEST(asked_alone.size() == shards_read);
 }
 
+BOOST_AUTO_TEST_CASE(a_shared_view_has_the_servers_of_the_last_change_and_of_the_last_term) {
+  raft::configuration three{{{1}}, {{2}}, {{3}}};
+  raft::configuration two{{{1}}, {{2}}};
+  shared_read_view view;
+  view.set(1, &three, true);
+  view.set(1, nullptr, true);
+  BOOST_TEST(!view.get().leads);
+  view.set(1, &two, false);
+  BOOST_TEST((view.get().leads && !view.get().is_written && view.get().servers == two));
+  view.set(2, &three, true);
+  BOOST_TEST((view.get().term == 2 && view.get().is_written && view.get().servers == three));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
