@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Continuous backup, and restores to a moment.
 
-With PARLEY_LONG the cluster has five nodes, and 20 random moments are restored.
+With PARLEY_LONG the cluster has five nodes, and up to 20 random moments are restored.
 """
 import datetime
 import glob
@@ -179,10 +179,10 @@ class Clusters(Case):
             seconds = [x for x in seconds
                        if any(y["from"] <= x * SECOND <= y["until"] for y in listed["spans"])]
         else:
-            self.assertEqual((len(listed["backups"]), len(listed["spans"])), (1, 1))
+            self.assertEqual((len(listed["backups"]), len(listed["spans"])), (1, 1), listed)
 
         draw = random.Random(int(os.environ.get("PARLEY_FIRST_SEED", "1")))
-        for second in draw.sample(seconds, 20 if LONG else 1):
+        for second in draw.sample(seconds, min(20, len(seconds)) if LONG else 1):
             moment = self.restored("--moment", in_utc(second * SECOND))
             self.assertLessEqual(moment, second * SECOND)
             with self.copy("--restore-moment", in_utc(second * SECOND)) as node:
