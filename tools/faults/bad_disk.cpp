@@ -35,7 +35,7 @@ using sync_function = int (*)(int);
 
 clock::duration least_time() {
   auto given = std::getenv("BAD_DISK_SYNC_MS");
-  auto ms = std::chrono::duration<double, std::milli>{given ? std::atof(given) : 0};
+  auto ms = std::chrono::duration<double, std::milli>{given ? std::strtod(given, nullptr) : 0};
   return std::chrono::duration_cast<clock::duration>(ms);
 }
 
@@ -65,7 +65,7 @@ bool is_affected(int fd, const char* mark) {
 bool fails(int fd) {
   static const auto mark = std::getenv("BAD_DISK_SYNC_FAILS");
   static const auto spares = std::getenv("BAD_DISK_SPARES");
-  static std::atomic<long> spared{spares ? std::atol(spares) : 0};
+  static std::atomic<long> spared{spares ? std::strtol(spares, nullptr, 10) : 0};
   return is_affected(fd, mark) && --spared < 0;
 }
 

@@ -53,6 +53,8 @@ class Clusters(Rescues):
         nodes = ",".join([f"1=127.0.0.1:{free_port()}", *nodes.split(",")[1:]])
         new = [self.enterContext(NodeFrom(into, "--node", str(i), "--nodes", nodes,
                                           "--cluster-key", key)) for i in (1, 2, 3)]
+        # As after an earlier release, the old node has no record of its target, and sees no fence.
+        (operating.data_of(old[0]) / "fence-target").unlink(missing_ok=True)
         old[0].start()
         operating.logged(new[1], "frame-refused")
         self.assertEqual(chain.restored_at(new[2]), list(range(len(chain.acknowledged))))
