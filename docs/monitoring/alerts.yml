@@ -121,8 +121,8 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} leaves leading to other nodes, because of its disk or its options"
-          description: "`parleyctl status` says why. Free space, replace the disk, or correct the option. See docs/operate/cluster.md#when-something-is-wrong."
+          summary: "{{ $labels.instance }} leaves leading to other nodes, because of its disk, its clock or its options"
+          description: "`parleyctl status` says why. Free space, replace the disk, or correct the clock or the option. See docs/operate/cluster.md#when-something-is-wrong."
       - alert: ParleyCertificateEnds
         expr: parley_certificate_expires_timestamp_seconds - time() < 14 * 86400
         for: 1h
@@ -137,6 +137,34 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} sees no leader of {{ $value }} shards"
           description: "`parleyctl cluster status` names the shards and the missing nodes. Bring those nodes back. See docs/operate/cluster.md#when-something-is-wrong."
+      - alert: ParleyElectionsFrequent
+        expr: sum by (instance) (rate(parley_elections_total[10m])) > 0.5
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} wins an election every other second"
+          description: "Look for a link that drops packets, or a node that lacks CPU or restarts. See docs/operate/cluster.md#timeouts."
+      - alert: ParleyReplicaLags
+        expr: parley_replica_lag_entries > 1000
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "a replica lacks {{ $value }} log entries of its leader {{ $labels.instance }}"
+          description: "`parleyctl cluster status` names a node with a slow disk. Otherwise check the links' bandwidth. See docs/operate/cluster.md#failure-handling."
+      - alert: ParleyLinkBroken
+        expr: parley_links_broken > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} reaches {{ $value }} nodes only through other nodes"
+          description: "`parleyctl cluster status` names the link. Check the firewalls and routes between its nodes. See docs/operate/cluster.md#broken-links."
+      - alert: ParleyClockSkew
+        expr: abs(parley_clock_skew_seconds) > 30
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "the clock of {{ $labels.instance }} is {{ $value }} s from that of the other nodes"
+          description: "Correct the clock, and run NTP. A node that is a minute off leads nothing and takes no clients. See docs/operate/cluster.md#clocks."
       - alert: ParleyFilesMissing
         expr: parley_files_missing > 0
         for: 30m
