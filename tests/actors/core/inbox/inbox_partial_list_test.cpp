@@ -213,6 +213,9 @@ BOOST_AUTO_TEST_CASE(the_first_cursor_skips_nothing_of_an_absent_shard) {
 
 BOOST_AUTO_TEST_CASE(a_device_gets_healthy_rooms_at_once_and_the_others_when_they_return) {
   add_rooms(10);
+  for (auto& [session, device] : devices) // Only the notes show that they lack anything.
+    for (auto& [id, x] : rooms)
+      write(keys::cursor(ada, device, id), record::encode(record::cursor{x.head, 0, x.head}));
   store_with_note(1);
   store_with_note(far_room);
   down = shard_1;
