@@ -14,6 +14,10 @@ namespace parley {
 
 // -- rules ------------------------------------------------------------------------------------
 
+namespace raft {
+bool is_valid(const server& x); // In raft_message.cpp.
+} // namespace raft
+
 bool names_a_group(const node_message& x) {
   return x.group.value < group_count;
 }

@@ -106,7 +106,7 @@ void fetcher::end_if_done(fetch& x, fetcher_actions& out) {
 void fetcher::end(fetch& x, ec code, fetcher_actions& out) {
   x.result.code = code;
   out.answers.emplace_back(x.ticket, std::move(x.result));
-  fetches_.erase(uint64_t{x.token});
+  fetches_.erase(fetches_.find(x.token));
 }
 
 void fetcher::tick(time now, fetcher_actions& out) {
