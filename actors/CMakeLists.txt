@@ -35,6 +35,7 @@ foreach(SUBJECT parley_room parley_inbox parley_session parley_shard)
   target_link_libraries(parley_core INTERFACE ${SUBJECT})
 endforeach()
 target_link_libraries(parley_session PRIVATE parley_framing)
+target_link_libraries(parley_shard PRIVATE parley_persistence) # The fetcher counts voters.
 target_link_libraries(parley_shard PUBLIC tsl::robin_map)
 
 # The code between a browser and a session.
