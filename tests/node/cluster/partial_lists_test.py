@@ -34,11 +34,11 @@ class PartialLists(ClusterApp):
     def is_doomed(self, hex_id: str) -> bool:
         return int(hex_id[:2], 16) >> 2 in self.doomed
 
-    def surviving_user(self) -> User:
+    def surviving_user(self, survives: bool = True) -> User:
         while True:
             user = self.user()
             user_id = hashlib.blake2b(f"user:{user.name}".encode(), digest_size=16).hexdigest()
-            if not self.is_doomed(user_id):
+            if self.is_doomed(user_id) != survives:
                 return user
 
     def changes(self, cursor: str) -> Any:
@@ -52,10 +52,16 @@ class PartialLists(ClusterApp):
     def test_lists_searches_and_pushes_go_on_and_skip_nothing(self) -> None:
         cursor = self.does(self.ada.token, "GET conversations?with_cursor=true")["cursor"]
         self.send(self.bob.token, self.stopped[0], "before the outage")
+        absent = self.surviving_user(survives=False)
+        room = self.healthy[0]
+        self.does(self.key, f"PATCH rooms/{room}", {"inviters": "member"})
         for node in self.nodes[3:]:
             node.kill()
 
         device = self.stream_once_led(self.ada)
+        added = self.node.ask("POST", f"/v1/rooms/{room}/members", {"members": [absent.name]},
+                              self.ada.token)
+        self.assertEqual(added.json["code"], "retry")  # The room must not go on waiting for it.
         self.send(self.bob.token, self.healthy[0], "during the outage")
         page = self.does(self.ada.token, "GET conversations?limit=256&previews=true")
         self.assertTrue(page["partial"])

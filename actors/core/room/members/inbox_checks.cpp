@@ -15,6 +15,18 @@
 
 namespace parley::core {
 
+namespace {
+
+using namespace std::chrono_literals;
+
+/// How long a room waits for an inbox. An election takes far less.
+constexpr auto inbox_answers_within = 5s;
+
+/// How long after its last refusal a room remembers that a shard was silent.
+constexpr auto silence_remembered_for = 10s;
+
+} // namespace
+
 void refuse_probe(const waiting_request& x, room_log& log) {
   constexpr std::chrono::microseconds until_next_miss = limits::name_miss_every;
   if (x.from->confined)
@@ -43,6 +55,7 @@ bool inbox_checks::know(user_id user, check_user question) {
     return true;
   question.tenant = room_.tenant;
   if (auto [at, fresh] = asked_users_.emplace(user, std::move(question)); fresh) {
+    give_up_at_ = room_.now.steady + inbox_answers_within;
     await_answers(0);
     room_.out->inboxes.push_back({user, at->second});
   }
@@ -129,11 +142,13 @@ void inbox_checks::await_answers(unsigned repeats) {
 }
 
 bool inbox_checks::take(const user_checked& x) {
+  silent_shards_ &= ~mask_of(shard_of(x.user));
   auto asked = asked_users_.find(x.user);
   if (asked == asked_users_.end() || (x.counted != 0 && x.counted != asked->second.digest()))
     return false;
   asked_users_.erase(asked);
   users_[x.user] = x;
+  give_up_at_ = room_.now.steady + inbox_answers_within;
   return true;
 }
 
@@ -167,6 +182,24 @@ ec inbox_checks::may_name(user_id user, const wire::content& x) const {
     if (auto at = files_.find({user, file}); at == files_.end() || at->second != ec::none)
       return at == files_.end() ? ec::unknown_file : at->second;
   return ec::none;
+}
+
+bool inbox_checks::give_up() {
+  if (asked_users_.empty())
+    return false;
+  auto now = room_.now.steady;
+  if (now >= silent_until_)
+    silent_shards_ = 0;
+  shard_mask awaited = 0;
+  for (auto& [user, question] : asked_users_)
+    awaited |= mask_of(shard_of(user));
+  if (now >= give_up_at_)
+    silent_shards_ |= awaited;
+  if ((awaited & silent_shards_) == 0)
+    return false;
+  silent_until_ = now + silence_remembered_for;
+  asked_users_.clear();
+  return true;
 }
 
 void inbox_checks::forget() {

@@ -16,7 +16,7 @@ namespace parley::core {
 void refuse_probe(const waiting_request& x, room_log& log);
 
 /// What inboxes say of the users and files that the request at the front of a room names. Each
-/// question is repeated until it is answered.
+/// question is repeated until it is answered, or its request is refused.
 class inbox_checks {
 public:
   explicit inbox_checks(room_state& room) : room_(room) {
@@ -71,6 +71,10 @@ public:
   /// Whether the user may send a content with these files.
   ec may_name(user_id user, const wire::content& x) const;
 
+  /// Returns true, and drops the open questions, if one of them is for a shard that does not
+  /// answer. The request must be refused then, because all later ones of the room wait behind it.
+  bool give_up();
+
   /// The request is decided: the next one asks anew.
   void forget();
 
@@ -92,6 +96,12 @@ private:
   std::chrono::microseconds asked_files_at_ = never; ///< Nothing was heard since.
   std::chrono::microseconds repeat_at_ = never;
   unsigned repeats_ = 0;
+  std::chrono::microseconds give_up_at_ = never; ///< Unless another user's inbox answers.
+
+  /// Requests that name users of these shards are refused at once. They still ask, so the first one
+  /// after a shard's return removes it.
+  shard_mask silent_shards_ = 0;
+  std::chrono::microseconds silent_until_{};
 };
 
 } // namespace parley::core

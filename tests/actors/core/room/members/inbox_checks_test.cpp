@@ -72,6 +72,23 @@ BOOST_AUTO_TEST_CASE(a_file_may_be_named_by_who_has_it) {
   BOOST_TEST(checks.may_name(bob, with_file()) == ec::unknown_file);
 }
 
+BOOST_AUTO_TEST_CASE(a_silent_shard_stalls_a_room_only_once) {
+  using namespace std::chrono_literals;
+  BOOST_REQUIRE((shard_of(ada) != shard_of(bob)));
+  checks.know_user(ada, ada);
+  pass(2s); // An election.
+  BOOST_TEST(!checks.give_up());
+  pass(4s);
+  BOOST_TEST(checks.give_up());
+  checks.know_user(ada, ada);
+  BOOST_TEST(checks.give_up());
+  checks.know_user(bob, bob);
+  BOOST_TEST(!checks.give_up());
+  checks.take(user_checked{.user = ada}); // Its shard is back.
+  checks.know_user(ada, ada);
+  BOOST_TEST(!checks.give_up());
+}
+
 BOOST_AUTO_TEST_CASE(nobody_waits_for_ever_for_a_file) {
   checks.know_file(ada, with_file());
   for (std::chrono::microseconds passed{}; passed <= limits::answer_within;
