@@ -10,9 +10,11 @@
 #include "node/log/log.hpp"
 #include "node/node.hpp"
 #include "node/options/options_shared.hpp"
+#include "node/steady_time.hpp"
 #include "persistence/backup/node/backup_record.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <caf/io/middleman.hpp>
 #include <caf/io/network/native_socket.hpp>
@@ -115,8 +117,29 @@ std::optional<shipping_state> node::shipping() const {
   return jobs ? jobs->shipping() : std::nullopt;
 }
 
+namespace {
+
+/// Names the faults that make no node unfit.
+void add_cluster_warnings(const directory& dir, std::vector<std::string>& out) {
+  auto all =
+    dir.health.with_view([](auto& view) { return view.describe(real_clock(), steady_time()); });
+  auto& own = all[dir.self];
+  for (auto other : own.broken_links)
+    out.push_back("the link to node " + std::to_string(other.value) + " is broken and relayed");
+  for (auto& [id, other] : all)
+    if (std::chrono::microseconds apart{std::abs(other.clock_skew_us - own.clock_skew_us)};
+        apart > 2 * limits::clock_tolerance && own.trouble.empty() && other.trouble.empty())
+      out.push_back("the clock of node " + std::to_string(id.value) + " differs from this one's by "
+                    + std::to_string(duration_cast<std::chrono::seconds>(apart).count())
+                    + " s, and no majority decides: stop the node that is wrong");
+}
+
+} // namespace
+
 std::vector<std::string> node::warnings() const {
   auto result = dir_->troubles.all();
+  if (cluster_)
+    add_cluster_warnings(*dir_, result);
   if (auto why = why_undecided(); !why.empty())
     result.push_back(why);
   if (auto jobs = weak_backups_.lock())

@@ -96,6 +96,7 @@ class Links(Case):
             self.write_everywhere(node)
         self.assertIn("the link between nodes 1 and 2", ctl(three, "cluster", "status").stdout)
         wait_for(lambda: [metric(x, "parley_links_broken") for x in self.nodes] == [1, 1, 0])
+        wait_for(lambda: "the link to node 2 is broken" in ctl(one, "status").stdout)
         self.assertGreater(metric(three, "parley_frames_relayed_total"), 0)
         self.assertIn("via=3", logged(one, "link-relayed"))
 
@@ -160,6 +161,7 @@ class Clocks(Case):
         restart_with_clock(wrong, 60 * DAY)
         one.start()
         wait_for(lambda: metric(wrong, "parley_groups_led") >= 10)
+        self.assertIn("the clock of node 3 differs", ctl(one, "status").stdout)
         self.write_everywhere(one)
         self.assert_has_only_what_was_written(one)
 
