@@ -13,7 +13,6 @@
 BOOST_AUTO_TEST_SUITE(typed_rooms_test)
 
 using namespace parley;
-using namespace parley::testing;
 
 namespace {
 

@@ -135,7 +135,7 @@ void cluster_world::let_something_break() {
     case 7:
       reset_connections();
       break;
-    case 8:
+    default:
       node(one).fill_disk(microseconds{dice(50'000, 800'000)});
       break;
   }

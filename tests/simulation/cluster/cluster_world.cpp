@@ -103,7 +103,7 @@ cluster_world::cluster_world(uint64_t seed, const cluster_setting& setting)
   rules.notices = setting.troubled;
   rules.format = setting.format;
   if (setting.lasting_faults)
-    rules.keep.seconds = 30 * 86'400;
+    rules.keep.seconds = uint64_t{30} * 86'400;
   if (setting.comers != 0 || setting.replicas != 0)
     first_number_ = dice(1, 50);
   uint64_t device_number = 0;
@@ -350,7 +350,7 @@ void cluster_world::let_operator_act() {
     case 6:
       ask_for(cluster_change{rebalance{}});
       break;
-    case 7: // Who was not let in asks again.
+    default: // Who was not let in asks again.
       for (auto& x : nodes_)
         if (x->up() && !map.find(x->id) && !map.was_removed(x->id))
           ask_for(cluster_change{joining(x->id)});
