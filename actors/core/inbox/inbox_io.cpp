@@ -42,8 +42,14 @@ void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(con
 
 void inbox_io::load_partial(std::vector<query> queries, bool latest,
                             std::function<void(const rows&)> then) {
-  auto take = [this, then = std::move(then)](const rows& found) {
+  auto own = shard_of(state_.id);
+  auto confirms = latest && state_.in_cluster && std::ranges::any_of(queries, [own](auto& x) {
+                    return keys::group_of(x.range.from) == own;
+                  });
+  auto take = [this, own, confirms, then = std::move(then)](const rows& found) {
     state_.list.absent.add(found.absent);
+    if (confirms && found.code == ec::none && (found.absent & mask_of(own)) == 0)
+      confirming_token_ = std::max(confirming_token_, found.token);
     then(found);
   };
   load_elsewhere(std::move(queries), std::move(take), latest, true);
@@ -111,7 +117,8 @@ void inbox_io::commit_in_background(effect what, std::function<void()> then) {
 
 void inbox_io::commit_for(const waiting_request& x, effect what, std::function<void()> then,
                           bool may_wait) {
-  commit(std::move(what), std::move(then), {.may_wait = may_wait});
+  commit(std::move(what), std::move(then),
+         {.may_wait = may_wait, .leader_confirmed = x.leader_confirmed});
   concerned_.push_back({appends_, {x.from->session, x.what.number}});
 }
 
@@ -183,6 +190,7 @@ void inbox_io::append(effect&& what, append_mode mode) {
     shard_of(state_.id), state_.epoch, writer_, ++appends_, std::move(what), mode.droppable});
   added.may_wait = mode.may_wait;
   added.lazy = mode.lazy;
+  added.leader_confirmed = mode.leader_confirmed;
 }
 
 // -- answering ------------------------------------------------------------------------------

@@ -37,6 +37,17 @@ public:
   /// A partial load of rows of the user's conversations. Shards that do not answer become absent.
   void load_partial(std::vector<query> queries, bool latest, std::function<void(const rows&)> then);
 
+  /// A point in time, for has_confirmed_leader_since().
+  uint64_t last_token() const noexcept {
+    return tokens_;
+  }
+
+  /// Returns true if a later partial load has read the latest rows of the inbox's own shard. A
+  /// majority has then confirmed this node's term, or else the node knows that it does not lead.
+  bool has_confirmed_leader_since(uint64_t token) const noexcept {
+    return confirming_token_ > token;
+  }
+
   /// Reads the cluster's settings from shard 0, for a request that names something which this node
   /// may not have heard of yet. If that fails, `then` gets `retry`.
   void learn_settings(std::function<void(ec)> then);
@@ -142,6 +153,7 @@ private:
     bool droppable = false;
     bool may_wait = false;
     bool lazy = false;
+    bool leader_confirmed = false;
   };
 
   void append(effect&& what, append_mode mode);
@@ -154,6 +166,7 @@ private:
   uint64_t appends_ = 0;
   uint64_t durable_ = 0; ///< The last append that the journal has confirmed.
   uint64_t tokens_;
+  uint64_t confirming_token_ = 0;
   fifo<std::pair<uint64_t, std::function<void()>>> in_flight_;
   std::vector<row> events_; ///< For the next append.
   time_us last_event_ = 0;

@@ -83,6 +83,7 @@ struct waiting_request {
   request what;
   outbox_confirmed confirms{};         ///< Instead of an answer, if it is of a broadcast.
   std::chrono::microseconds read_at{}; ///< As in `requests`.
+  bool leader_confirmed = false;       ///< A majority has confirmed this node's term since it came.
 };
 
 // -- journal and history -----------------------------------------------------------
@@ -105,7 +106,8 @@ struct append {
   bool behind = false;                 ///< The rows are in a log already: store::write_behind.
   bool lazy = false;                   ///< It is droppable, too.
   std::chrono::microseconds sent_at{}; ///< By the steady clock; 0: nobody measures.
-  bool may_wait = false; ///< For another append's sync, up to limits::shared_sync_wait.
+  bool may_wait = false;         ///< For another append's sync, up to limits::shared_sync_wait.
+  bool leader_confirmed = false; ///< No majority need be asked, as in `waiting_request`.
 };
 
 /// Everything up to `upto` is durable, or can be read if it was written behind;

@@ -71,7 +71,10 @@ void list_answers::prepare(bool asks_rooms, const std::function<void(bool)>& the
 void list_answers::decide(const waiting_request& x, const wire::list_conversations& body) {
   if (!body.changed_since.empty() && !is_list_cursor(body.changed_since))
     return io_.refuse(x, {ec::malformed, "'changed_since' must be the 'cursor' of an answer"});
-  when_current(x, [this, x](start began) { show(x, began); });
+  when_current(x, [this, asked = x, arrived = io_.last_token()](start began) mutable {
+    asked.leader_confirmed = io_.has_confirmed_leader_since(arrived);
+    show(asked, began);
+  });
 }
 
 void list_answers::show(const waiting_request& x, start began) {

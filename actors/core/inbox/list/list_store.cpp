@@ -254,6 +254,8 @@ void list_store::read_notes(shard_mask shards) {
   notes_due_at_ = never;
   auto job = notes_job_ != 0 ? std::exchange(notes_job_, 0) : begin_job();
   shards &= state_.list.indexed ? state_.account->list_index.shards & ~state_.list.absent.all() : 0;
+  if (shards != 0 && state_.in_cluster) // This spares the answer a round trip of its own.
+    shards |= mask_of(shard_of(state_.id));
   load_notes(note_queries(state_.id, shards), shards, job);
 }
 
