@@ -124,8 +124,9 @@ void engine::send_answered(conversation& c, uint64_t counter, const wire::server
     c.peer.clear();
     if (sent->seq != 0)
       c.in.sent(sent->seq, now);
-    if (uncount(c, c.out.acknowledged(counter)))
-      app_.on_sent({c.id, counter, sent->seq, sent->time, sent->expires, sent->rewritten});
+    if (auto gone = c.out.acknowledged(counter); uncount(c, gone))
+      app_.on_sent({c.id, counter, sent->seq, sent->time, sent->expires, sent->rewritten,
+                    duration_cast<std::chrono::microseconds>(now - gone->attempted_at)});
     deliver_waiting(c);
   } else {
     auto unknown = wire::make_error(ec::internal, "the answer is of another kind");

@@ -17,6 +17,7 @@ struct sent_message {
   time_us time = 0;
   time_us expires = 0;    ///< When it disappears. After a repeat only history says so.
   bool rewritten = false; ///< A word list or the hook has changed the text, which history has.
+  std::chrono::microseconds round_trip{}; ///< From the last attempt until its answer.
 };
 
 /// A message that somebody writes in pieces. The stored one has the same sender and counter.

@@ -37,6 +37,7 @@ std::optional<send_queue::outgoing> send_queue::take(steady_time now) {
   auto& next = messages_[index];
   next.in_flight = true;
   next.left_at = next.left_at.value_or(now);
+  next.attempted_at = now;
   ++in_flight_;
   return outgoing{next.counter, index == 0 ? 0 : messages_[index - 1].counter, &next};
 }

@@ -36,8 +36,9 @@ public:
     frame special{}; ///< Instead of kind and body, if it is there: a whole request.
     std::optional<steady_time> left_at{}; ///< For the first time.
     device_id left_as{};                  ///< A former device, under which it may have been stored.
-    frame sealed{};     ///< Goes out in the place of all the above, if it is there.
-    uint64_t epoch = 0; ///< Of `sealed`.
+    frame sealed{};             ///< Goes out in the place of all the above, if it is there.
+    uint64_t epoch = 0;         ///< Of `sealed`.
+    steady_time attempted_at{}; ///< For the last time.
 
     size_t bytes() const noexcept {
       return kind.size() + body.size() + special.size_bytes();

@@ -224,6 +224,7 @@ void bot::on_sent(const client::sent_message& x) {
   if (files_.erase({x.conversation, x.counter}) != 0)
     return;
   ++world_.counted.acked;
+  world_.counted.round_trip.record(static_cast<uint64_t>(x.round_trip.count()));
   last_[x.conversation].own = x.seq;
   settled(x.conversation);
 }

@@ -73,6 +73,10 @@ options parse_options(int argc, char** argv) {
   app.add_option("--window", result.window, "Unacknowledged messages per sender")
     ->check(CLI::Range(size_t{1}, limits::credit_sends))
     ->capture_default_str();
+  app
+    .add_flag("--open-loop", result.open_loop,
+              "Keeps --rate however slowly the node answers; messages wait in the clients")
+    ->excludes("--window");
   app.add_option("--size", result.size, "Message size, in bytes")
     ->check(CLI::Range(size_t{32}, limits::text_bytes))
     ->capture_default_str();
@@ -115,6 +119,10 @@ options parse_options(int argc, char** argv) {
   }
   if (result.scenario != "import" && result.users > most_users) {
     std::fprintf(stderr, "parley-swarm: --users: at most %zu with connections\n", most_users);
+    std::exit(setup_error);
+  }
+  if (result.open_loop && result.rate == 0) {
+    std::fputs("parley-swarm: --open-loop needs a --rate\n", stderr);
     std::exit(setup_error);
   }
   if (result.scenario == "import" && !result.html.empty()) {

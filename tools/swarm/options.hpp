@@ -22,7 +22,8 @@ struct options {
   double seconds = 10;
   double rate = 0; ///< Messages per second of all together; 0: as fast as the windows let.
   size_t window = 16;
-  size_t size = 128; ///< Bytes of a text.
+  bool open_loop = false; ///< Senders keep the rate, however many messages are unanswered.
+  size_t size = 128;      ///< Bytes of a text.
   size_t room_size = 20;
   size_t publishers = 2; ///< Of a room.
   size_t absent = 0;     ///< Members of each room who never come.

@@ -55,7 +55,7 @@ nlohmann::json to_json(const options& how) {
     {"seconds", how.seconds}, {"rate", how.rate},           {"window", how.window},
     {"size", how.size},       {"room-size", how.room_size}, {"publishers", how.publishers},
     {"absent", how.absent},   {"stay", how.stay},           {"drain-seconds", how.drain_seconds},
-    {"tag", how.tag}};
+    {"tag", how.tag},         {"open-loop", how.open_loop}};
 }
 
 } // namespace
@@ -92,6 +92,7 @@ nlohmann::json to_json(const options& how, const phases& took, const tally& coun
     {"deliveries_per_s", per_second(took.delivered_in_load, took.load_seconds)},
     {"latency_us", percentiles(counted.latency)},
     {"acknowledgement_us", percentiles(counted.acknowledgement)},
+    {"round_trip_us", percentiles(counted.round_trip)},
     {"logins", counted.logins},
     {"logins_per_s", per_second(took.initial_logins, took.login_seconds)},
     {"reconnects", counted.reconnects},

@@ -33,6 +33,7 @@ struct tally {
   uint64_t typing = 0;       ///< How often somebody was seen to type.
   histogram latency;         ///< Microseconds from send to delivery, both online.
   histogram acknowledgement; ///< Microseconds from send to its answer, repeats included.
+  histogram round_trip;      ///< The same from the attempt that the node accepted.
   std::map<ec, uint64_t> errors;
 };
 
