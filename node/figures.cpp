@@ -169,6 +169,12 @@ void gather_state(const directory& dir, gathering& out) {
   out.gauge("parley_requests_oldest_seconds",
             "How long the oldest of the stuck requests has waited; 0 if there is none.",
             seconds(stuck.oldest));
+  out.counter("parley_requests_shed_total",
+              "Requests that admission control has refused with `overloaded`.",
+              number(dir.requests_shed.load()));
+  out.gauge("parley_shards_behind",
+            "Shards whose requests wait long enough for admission control to limit their queue.",
+            number(dir.admission.shards_behind()));
   out.gauge("parley_journal_oldest_seconds",
             "How long the journal's current write has taken so far; 0 if none is running.",
             seconds(dir.journal_gauges.running_write(now)));

@@ -223,6 +223,8 @@ status node::prepare_serving(const node_options& options) {
   dir_->logins = options.logins;
   dir_->connections_max = connections_of(options, machine_);
   dir_->address_limits.rule({options.connections_per_address, options.limit_loopback});
+  max_queue_delay_ = std::chrono::milliseconds{options.max_queue_delay_ms};
+  dir_->admission.set_max_delay(max_queue_delay_);
   if (options.user_rate != 0)
     dir_->user_rates.rule({std::chrono::microseconds{1s} / options.user_rate,
                            options.user_rate * limits::user_burst_seconds});
@@ -405,6 +407,7 @@ void node::look_after() {
       >= std::chrono::seconds{limits::journal_hangs_after}.count())
     end_process("event=journal-hangs text=\"nothing was written for a minute\"");
   look_at_disk();
+  look_at_load();
   shrink_if_full();
   if (auto why = has_told_of_restore_ ? "" : why_undecided(); !why.empty()) {
     has_told_of_restore_ = true;

@@ -10,6 +10,7 @@
 #include "node/http/http_endpoint.hpp"
 #include "node/issuer.hpp"
 #include "node/machine.hpp"
+#include "node/overload_log.hpp"
 #include "node/runtime.hpp"
 #include "persistence/files/file_store.hpp"
 #include "persistence/store.hpp"
@@ -142,6 +143,7 @@ private:
   status rule_old_tokens(const incarnation& own, uint16_t agreed, effect& change);
   std::string why_undecided() const;
   void look_at_disk();
+  void look_at_load();
   void move_clients_unless_serving();
   void shrink_if_full();
   status make_service_account(const std::filesystem::path& data_dir,
@@ -213,6 +215,8 @@ private:
   std::chrono::steady_clock::time_point started_at_; ///< When it began to look for other nodes.
   mutable core::readiness readiness_;
   std::optional<std::chrono::steady_clock::time_point> move_clients_at_;
+  std::chrono::milliseconds max_queue_delay_{};
+  overload_log overload_log_;
   std::chrono::days audit_for_{};
   std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
   uint64_t epoch_ = 0;                          ///< How often this store was started.

@@ -25,6 +25,18 @@ void node::look_at_disk() {
   }
 }
 
+/// A send that waits for the before-send hook is in no queue of the node, so the hook's timeout is
+/// added to the delay.
+void node::look_at_load() {
+  auto settings = dir_->settings.get();
+  auto hook = settings ? settings->before_send() : nullptr;
+  if (max_queue_delay_.count() != 0)
+    dir_->admission.set_max_delay(
+      max_queue_delay_ + std::chrono::milliseconds{hook != nullptr ? hook->timeout_ms : 0});
+  dir_->admission.update(steady_time());
+  overload_log_.look(dir_->requests_shed, dir_->admission.shards_behind(), steady_time());
+}
+
 core::cluster_seen node::look_at_cluster() const {
   core::cluster_seen result{
     {},

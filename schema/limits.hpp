@@ -19,6 +19,7 @@
 #include "schema/limits/logins.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/operators.hpp"
+#include "schema/limits/overload.hpp"
 #include "schema/limits/people.hpp"
 #include "schema/limits/policy.hpp"
 #include "schema/limits/previews.hpp"

@@ -1,10 +1,12 @@
 #include "actors/threads/loop_runner.hpp"
 
 #include "schema/limits/connections.hpp"
+#include "schema/limits/overload.hpp"
 
 #include <caf/io/network/default_multiplexer.hpp>
 
 #include <fcntl.h>
+#include <sys/eventfd.h>
 
 namespace parley {
 
@@ -36,10 +38,19 @@ void loop_runner::take_turn(size_t reads) {
   auto alone = !queue_.has_core_for_worker();
   if (reads >= limits::busy_round_reads && !alone)
     return queue_.call_for_help();
-  auto turns = alone ? limits::turns_between_reads : 1;
+  auto turns = alone && !sockets_wait_too_long(reads) ? limits::turns_between_reads : 1;
   while (queue_.run_some(unit_) && --turns != 0) {
     // Actors of the fast lane still wait.
   }
+}
+
+/// The kernel reports ready files in turn, so the bell waits as long as a socket does.
+bool loop_runner::sockets_wait_too_long(size_t reads) {
+  if (rang_at_)
+    return std::chrono::steady_clock::now() - *rang_at_ > limits::sockets_may_wait;
+  if (reads >= limits::busy_round_reads && ::eventfd_write(fd(), 1) == 0)
+    rang_at_ = std::chrono::steady_clock::now();
+  return false;
 }
 
 bool loop_runner::makes_slow_output() const {
@@ -48,6 +59,7 @@ bool loop_runner::makes_slow_output() const {
 
 void loop_runner::handle_event(net::operation) {
   place_.wait();
+  rang_at_.reset();
 }
 
 void loop_runner::removed_from_loop(net::operation) {

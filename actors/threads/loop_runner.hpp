@@ -5,6 +5,9 @@
 #include <caf/io/network/event_handler.hpp>
 #include <caf/scoped_execution_unit.hpp>
 
+#include <chrono>
+#include <optional>
+
 namespace parley {
 
 /// Lets a loop over sockets run the engine's actors between its rounds. Only for the loop's thread.
@@ -13,7 +16,8 @@ namespace parley {
 /// workers when they are busy.
 ///
 /// Without, it runs them all, and finishes what it has read before it reads more. So a backlog
-/// waits in the sockets, and each hop of a message finds that message in the cache.
+/// waits in the sockets, and each hop of a message finds that message in the cache. A backlog that
+/// lasts is read sooner, so that admission control can refuse it.
 class loop_runner final : public caf::io::network::event_handler {
 public:
   /// The scheduler outlives it.
@@ -38,9 +42,12 @@ private:
   loop_runner(caf::io::network::default_multiplexer& loop, scheduler& actors,
               run_queue::runner& place);
 
+  bool sockets_wait_too_long(size_t reads);
+
   run_queue& queue_;
   run_queue::runner& place_;
   caf::scoped_execution_unit unit_;
+  std::optional<std::chrono::steady_clock::time_point> rang_at_; ///< Until the bell is heard.
 };
 
 } // namespace parley

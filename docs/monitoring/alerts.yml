@@ -56,7 +56,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} refuses requests: it has more than it can do"
-          description: "Find the busiest senders with `parleyctl top`, and lower `--user-rate`. See docs/operate/options.md#limits-for-clients."
+          description: "Find the busiest senders and the slow stage with `parleyctl top`. See docs/operate/overload.md#finding-the-cause."
       - alert: ParleyFewFilesLeft
         expr: process_open_fds{job="parley"} / process_max_fds{job="parley"} > 0.9 or parley_connections / parley_connections_max > 0.9
         for: 5m

@@ -376,6 +376,11 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
     ->check(CLI::Range(0u, 1'000'000u))
     ->capture_default_str();
   app
+    .add_option("--max-queue-delay", out.max_queue_delay_ms,
+                "Refuses requests that would wait longer than this, in milliseconds; 0: never")
+    ->check(CLI::Range(0u, 5000u))
+    ->capture_default_str();
+  app
     .add_option("--io-threads", out.io_threads,
                 "Threads that serve clients; 0: one per core, but one on two cores")
     ->check(CLI::Range(0, static_cast<int>(limits::io_threads)))

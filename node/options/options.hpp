@@ -11,6 +11,7 @@
 #include "schema/limits/disk.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/operators.hpp"
+#include "schema/limits/overload.hpp"
 #include "schema/limits/safety.hpp"
 #include "tools/cli/version.hpp"
 
@@ -138,6 +139,7 @@ struct node_options {
   size_t connections_per_address = limits::connections_per_address; ///< ... and from one address.
   bool limit_loopback = false;                ///< Whether this machine is bounded as well.
   unsigned user_rate = limits::user_requests; ///< Requests of a user in a second; 0: any.
+  unsigned max_queue_delay_ms = limits::max_queue_delay.count(); ///< 0: no admission control.
 
   size_t io_threads = 0; ///< That serve clients; 0: by the number of cores.
   bool no_io_uring = false;

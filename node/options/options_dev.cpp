@@ -49,6 +49,7 @@ bool is_for_development(std::string_view name) {
                                                   "connections-per-address",
                                                   "limit-loopback",
                                                   "user-rate",
+                                                  "max-queue-delay",
                                                   "io-threads",
                                                   "workers",
                                                   "hashers",

@@ -111,6 +111,7 @@ nav:
       - docs/operate/logs.md
       - docs/operate/moderation.md
       - docs/operate/upgrade.md
+      - docs/operate/overload.md
       - docs/operate/trouble.md
   - Reference:
       - docs/reference/routes.md

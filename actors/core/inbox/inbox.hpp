@@ -104,6 +104,11 @@ public:
     state_.writes_fail = writes_fail;
   }
 
+  /// Before every step: whether admission control finds the inbox's shard behind.
+  void follow_load(bool is_behind) noexcept {
+    state_.is_behind = is_behind;
+  }
+
   /// Before every step: the disk format that all nodes have agreed on.
   void follow_format(uint16_t format) noexcept {
     state_.format = format;

@@ -30,6 +30,7 @@ struct inbox_state {
   uint64_t epoch; ///< In which the inbox woke.
   ec failure = ec::none;
   bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
+  bool is_behind = false;   ///< Its shard is, so acknowledgements may be late.
   bool in_cluster = false;
   bool has_logged_in = false;                ///< For requests only, in this step.
   uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.

@@ -8,7 +8,8 @@
 
 namespace parley::core {
 
-bool request_credit::take(const request& x, shard_id shard, time now) {
+bool request_credit::take(const request& x, shard_id shard, time now,
+                          std::optional<admission_control::ticket> ticket) {
   auto& row = row_of(x.body);
   auto bytes = row.paged ? limits::page_bytes : x.bytes.size_bytes();
   auto over = [](const std::atomic<int64_t>& used, size_t most) {
@@ -22,12 +23,14 @@ bool request_credit::take(const request& x, shard_id shard, time now) {
   auto slot = std::holds_alternative<wire::pull>(x.body) ? unanswered_requests::untimed
                                                          : unanswered_requests::slot_at(now);
   unanswered_.push_back(
-    {x.number, static_cast<uint32_t>(bytes), shard, row.moves_piece, slot, now});
+    {x.number, static_cast<uint32_t>(bytes), shard, row.moves_piece, slot, now, ticket});
   bytes_ += bytes;
   node_.credit_used += static_cast<int64_t>(bytes);
   if (row.moves_piece)
     node_.pieces_used += static_cast<int64_t>(bytes);
   node_.requests_unanswered.add(slot);
+  if (ticket)
+    node_.admission.add(*ticket);
   return true;
 }
 
@@ -42,6 +45,8 @@ std::optional<request_credit::time> request_credit::give_back(uint64_t number) {
   if (at->piece)
     node_.pieces_used -= at->bytes;
   node_.requests_unanswered.remove(at->counted_in);
+  if (at->ticket)
+    node_.admission.remove(*at->ticket);
   unanswered_.erase(at);
   return asked_at;
 }

@@ -23,8 +23,10 @@ public:
   request_credit(const request_credit&) = delete;
   request_credit& operator=(const request_credit&) = delete;
 
-  /// False if there is none left. `shard`: who is to answer.
-  bool take(const request& x, shard_id shard, time now);
+  /// False if there is none left. `shard`: who is to answer. With a `ticket`, the request counts as
+  /// part of the node's queue until it is given back.
+  bool take(const request& x, shard_id shard, time now,
+            std::optional<admission_control::ticket> ticket = {});
 
   /// It was answered. When it was asked; nothing if it was not, or was given up.
   std::optional<time> give_back(uint64_t number);
@@ -73,6 +75,7 @@ private:
     bool piece; ///< Of a file.
     unanswered_requests::slot counted_in;
     time asked_at;
+    std::optional<admission_control::ticket> ticket;
   };
 
   template <class Is>

@@ -316,6 +316,13 @@ void session::route(request&& x) {
       to = keyed_room(who_->user, room->nonce);
   }
   auto shard = std::visit([](auto id) { return shard_of(id); }, to);
+  std::optional<admission_control::ticket> ticket;
+  if (may_be_shed(x.body) && !call_admitted_) {
+    ticket = admission_control::ticket_for(shard, who_->tenant);
+    if (sheds(x.number, *ticket))
+      return;
+  }
+  call_admitted_ = !logs_in(x.body) && host_.speaks_http();
   if (auto step = std::get_if<wire::grow>(&x.body))
     if (!unfinished_.note(who_, std::get<conversation_id>(to), *step, heard_at_))
       return refuse(x.number, ec::too_fast,
@@ -324,7 +331,7 @@ void session::route(request&& x) {
   if (spans_rooms)
     if (auto wrong = check_wide(x.body); wrong != ec::none)
       return refuse(x.number, wrong.code, wrong.text);
-  if (!std::holds_alternative<wire::ack>(x.body) && !credit_.take(x, shard, heard_at_))
+  if (!std::holds_alternative<wire::ack>(x.body) && !credit_.take(x, shard, heard_at_, ticket))
     return refuse(x.number, ec::no_credit);
   if (row_of(x.body).paged)
     pages_.expect(who_, x);
@@ -344,6 +351,19 @@ void session::route(request&& x) {
     among_logins_ = by_token;
   }
   post(to, std::move(x));
+}
+
+/// Refuses the request if the node is too far behind.
+bool session::sheds(uint64_t number, admission_control::ticket x) {
+  auto pause = shedding_.refusal(node_.admission, x, credit_.size(), heard_at_);
+  if (!pause)
+    return false;
+  ++node_.requests_shed;
+  note_refusal(number, ec::overloaded);
+  auto error = wire::make_error(ec::overloaded);
+  error.retry_after_ms = static_cast<uint32_t>(pause->count());
+  answer(number, error);
+  return true;
 }
 
 /// Consecutive requests for one room or inbox travel together.
@@ -501,6 +521,8 @@ void session::become(origin_ptr who) {
   phase_ = phase::logged_in;
   attempts_.change_user();
   route_.change_user();
+  shedding_ = {};
+  call_admitted_ = false;
   input_.limit(limits::frame_bytes);
 }
 
@@ -529,12 +551,16 @@ void session::answer(uint64_t number, wire::server_body body) {
   host_.flush();
 }
 
-void session::refuse(uint64_t number, ec code, std::string_view text) {
+void session::note_refusal(uint64_t number, ec code) {
   if (number == trusted_request_)
     trusted_request_ = 0;
   note(number, code);
   host_.trace_answer(number, code);
   node_.meters.refused(code, who_->tenant, heard_at_);
+}
+
+void session::refuse(uint64_t number, ec code, std::string_view text) {
+  note_refusal(number, code);
   if (!text.empty())
     return answer(number, wire::make_error(code, text));
   auto bytes = wire::refusal(number, code);

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/complaint.hpp"
 #include "actors/core/net/frame_decoder.hpp"
+#include "actors/core/session/load_shedding.hpp"
 #include "actors/core/session/login_attempts.hpp"
 #include "actors/core/session/pages_with_people.hpp"
 #include "actors/core/session/request_credit.hpp"
@@ -108,6 +109,7 @@ private:
   static void replace_body(request& x, const wire::client_body& body);
   void bind_to_certificate(request& x) const;
   void route(request&& x);
+  bool sheds(uint64_t number, admission_control::ticket x);
   void post(const request_route::decider& to, request&& x);
   void send_out();
 
@@ -129,6 +131,7 @@ private:
   void answer(uint64_t number, wire::server_body body);
   void refuse(uint64_t number, ec code, std::string_view text = {});
   void refuse(const std::vector<uint64_t>& lost);
+  void note_refusal(uint64_t number, ec code);
   void note(uint64_t number, ec outcome);
   void enter(origin_ptr who);
   void become(origin_ptr who);
@@ -156,6 +159,7 @@ private:
   frame_decoder input_{limits::anonymous_frame_bytes};
   request_route route_;
   request_credit credit_;
+  load_shedding shedding_;
   login_attempts attempts_;
   unfinished_messages unfinished_;
   pages_with_people pages_;
@@ -180,9 +184,10 @@ private:
   time had_to_wait_at_{};   ///< Because the node was too busy.
   uint32_t unreported_ = 0; ///< Requests that the tenant's traffic does not have yet.
   bool pinged_ = false;
-  bool reads_ = true;        ///< False while the client leaves too much unread.
-  bool inbox_ended_ = false; ///< Its next life must be told who is here.
-  bool gone_ = false;        ///< Nothing of the node is held for it any more.
+  bool call_admitted_ = false; ///< An HTTP request has begun its work, and may finish it.
+  bool reads_ = true;          ///< False while the client leaves too much unread.
+  bool inbox_ended_ = false;   ///< Its next life must be told who is here.
+  bool gone_ = false;          ///< Nothing of the node is held for it any more.
 };
 
 } // namespace parley::core

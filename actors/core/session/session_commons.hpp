@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/session/admission_control.hpp"
 #include "actors/core/session/logged_reads.hpp"
 #include "actors/core/session/name_misses.hpp"
 #include "actors/core/session/reserved_names.hpp"
@@ -67,6 +68,9 @@ struct session_commons {
 
   /// The version of the room types and profiles of rights that this node knows.
   std::atomic<uint64_t> rights_version{0};
+
+  admission_control admission;
+  std::atomic<uint64_t> requests_shed{0}; ///< Those that admission control has refused.
 
   core::trusted_logins trusted_logins;
   core::name_misses name_misses;

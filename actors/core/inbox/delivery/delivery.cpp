@@ -7,6 +7,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
+#include "schema/limits/overload.hpp"
 
 #include <algorithm>
 
@@ -315,6 +316,9 @@ std::vector<session_id> delivery::resend_late() {
       continue;
     if (to.window.empty())
       to.resend_at = never;
+    else if (state_.is_behind
+             && state_.now.steady < to.window.oldest() + limits::resend_after_when_behind)
+      to.resend_at = state_.now.steady + limits::resend_after;
     else if (to.tries == limits::resend_tries)
       silent.push_back(to.who->session);
     else

@@ -334,6 +334,23 @@ BOOST_AUTO_TEST_CASE(who_does_not_answer_is_sent_it_again_after_longer_and_longe
   BOOST_TEST((pause >= 8 * limits::resend_after));
 }
 
+BOOST_AUTO_TEST_CASE(a_shard_that_is_behind_waits_half_a_minute_for_an_acknowledgement) {
+  std::vector<wire::cursor> resume{{room_of(0), 8}};
+  for (uint64_t i = 1; i < room_count; ++i)
+    resume.push_back({room_of(i), 9});
+  log_in(true, std::move(resume));
+  BOOST_TEST(pushes_of_page({message_row(9)}) == "9");
+  ada_s.follow_load(true);
+  auto pushed_at = now.steady;
+  loads.clear();
+  while (loads.empty() && now.steady < pushed_at + 40s) {
+    now.steady += 1s;
+    step(inbox_event{tick{}});
+  }
+  BOOST_TEST((now.steady - pushed_at >= 30s));
+  BOOST_TEST(pushes_of_page({message_row(9)}) == "9");
+}
+
 BOOST_AUTO_TEST_CASE(a_stay_is_begun_only_when_the_one_before_is_acknowledged) {
   earlier = {{1, 3}};
   joined = 8;

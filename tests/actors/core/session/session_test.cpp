@@ -224,7 +224,96 @@ struct verified_key_fixture : session_machine_fixture {
   }
 };
 
+/// A node whose shards have stopped answering the requests of other connections.
+struct overloaded_fixture : session_machine_fixture {
+  static constexpr int queued = 1000;
+
+  template <class Change>
+  void for_all_queued(Change change) {
+    for (uint8_t shard = 0; shard < shard_count; ++shard)
+      for (auto i = 0; i < queued; ++i)
+        (node.admission.*change)({{shard}});
+  }
+
+  void fall_behind() {
+    for_all_queued(&core::admission_control::add);
+    node.admission.update(host.clock);
+    host.clock += 2s;
+    host.out = {};
+  }
+
+  void send(uint64_t number) {
+    wire::send what;
+    what.user = "bob";
+    what.counter = number;
+    what.content.body = "tea?";
+    say(number, what);
+  }
+
+  std::chrono::milliseconds pause() {
+    auto frames = heard();
+    auto error = std::get<wire::error>(wire::decode_server(frames.at(0).bytes())->body);
+    BOOST_TEST((error.code == ec::overloaded && error.retryable));
+    return std::chrono::milliseconds{error.retry_after_ms};
+  }
+};
+
 } // namespace
+
+BOOST_FIXTURE_TEST_SUITE(overload, overloaded_fixture)
+
+BOOST_AUTO_TEST_CASE(no_send_overtakes_a_refused_one_when_the_queue_drains) {
+  log_in();
+  fall_behind();
+  send(10);
+  auto first = pause();
+  BOOST_TEST((first >= 1s && first <= 2s));
+  for_all_queued(&core::admission_control::remove);
+  host.clock += 400ms;
+  send(11);
+  BOOST_TEST((pause() == first - 400ms));
+  BOOST_TEST(host.out.rooms.empty());
+  host.clock += first - 400ms;
+  send(12);
+  BOOST_TEST(host.out.rooms.size() == 1u);
+  BOOST_TEST(node.requests_shed == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(logins_pings_acknowledgements_and_logouts_are_never_refused) {
+  fall_behind();
+  log_in();
+  send(10);
+  pause();
+  host.out = {};
+  say(11, wire::ping{});
+  BOOST_TEST(hears<wire::pong>());
+  say(0, wire::ack{{{direct_conversation(user_of("ada"), user_of("bob")), 1}}});
+  say(12, wire::logout{});
+  BOOST_TEST(heard().empty());
+  BOOST_TEST(host.out.inboxes.size() == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(a_lock_is_accepted_when_other_changes_of_a_user_are_not) {
+  log_in_as_backend();
+  fall_behind();
+  say(10, wire::put_user{.name = "ada", .changes = {.confined = true}, .confined = true});
+  pause();
+  say(11, wire::put_user{.name = "ada", .locked = true, .changes = {.locked = true}});
+  BOOST_TEST(heard().empty());
+  BOOST_TEST(host.out.inboxes.size() == 1u);
+}
+
+BOOST_AUTO_TEST_CASE(an_http_request_that_has_begun_is_finished) {
+  host.is_http = true;
+  log_in();
+  send(10);
+  fall_behind();
+  send(11);
+  BOOST_TEST(heard().empty());
+  BOOST_TEST(host.out.rooms.size() == 1u);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
 
 BOOST_FIXTURE_TEST_SUITE(verified_keys, verified_key_fixture)
 

@@ -91,8 +91,8 @@ export const rules: Record<string, Rule> = {
     when: rateAbove(refused("overloaded|no_credit"), 5, 1), for: "5m", severity: "ticket",
     summary: "{{ $labels.instance }} refuses requests: it has more than it can do",
     text: "requests are refused for overload",
-    advice: "Find the busiest senders with `parleyctl top`, and lower `--user-rate`.",
-    page: "options.md#limits-for-clients",
+    advice: "Find the busiest senders and the slow stage with `parleyctl top`.",
+    page: "overload.md#finding-the-cause",
   },
   ParleyFewFilesLeft: {
     when: either(shareAbove("process_open_fds", "process_max_fds", 0.9),

@@ -1,0 +1,62 @@
+#include "actors/core/session/load_shedding.hpp"
+
+#include "actors/core/session/requests.hpp"
+
+#include <algorithm>
+
+namespace parley::core {
+
+namespace {
+
+template <class... Ts>
+consteval auto table_of_requests() {
+  std::array<bool, request_table.size()> result{};
+  ((result[index_of<Ts>] = true), ...);
+  return result;
+}
+
+constexpr auto is_never_shed = table_of_requests<
+  // They reduce the node's work, or decide whether a user gets notifications.
+  wire::ack, wire::settle, wire::confirm_notices, wire::set_presence,
+  // They end access.
+  wire::logout, wire::revoke, wire::change_password, wire::expel,
+  // They have queues of their own, or wait on purpose.
+  wire::login, wire::quiet_login, wire::ticket_login, wire::act_for, wire::prove,
+  wire::register_account, wire::pull, wire::put_file, wire::get_file, wire::get_avatar>();
+
+bool locks_out(const wire::client_body& x) {
+  if (auto user = std::get_if<wire::put_user>(&x))
+    return user->changes.locked && user->locked;
+  if (auto tenant = std::get_if<wire::put_tenant>(&x))
+    return tenant->suspended;
+  auto verdict = std::get_if<wire::judge_case>(&x);
+  return verdict != nullptr && verdict->decision == wire::case_decision::locked;
+}
+
+/// The clock's microseconds serve as jitter.
+std::chrono::milliseconds random_pause(std::chrono::microseconds now) {
+  constexpr auto range = limits::overload_pause_max - limits::overload_pause_min;
+  return limits::overload_pause_min + std::chrono::milliseconds{now.count() % range.count()};
+}
+
+} // namespace
+
+bool may_be_shed(const wire::client_body& x) {
+  return !is_never_shed[x.index()] && !locks_out(x);
+}
+
+std::optional<std::chrono::milliseconds> load_shedding::refusal(admission_control& node,
+                                                                admission_control::ticket x,
+                                                                size_t unanswered, time now) {
+  if (now >= paused_until_)
+    paused_shards_ = 0;
+  if (auto shard = uint64_t{1} << x.shard.value; (paused_shards_ & shard) == 0) {
+    if (node.admits(x, unanswered, now))
+      return std::nullopt;
+    paused_shards_ |= shard;
+    paused_until_ = std::max(paused_until_, now + random_pause(now));
+  }
+  return std::chrono::ceil<std::chrono::milliseconds>(paused_until_ - now);
+}
+
+} // namespace parley::core
