@@ -22,6 +22,12 @@ def redirect(location: str) -> Answer:
     return raw(f"HTTP/1.1 302 Found\r\nLocation: {location}\r\n\r\n".encode())
 
 
+def in_turn(*answers: Answer) -> Answer:
+    """The last one repeats."""
+    left = list(answers)
+    return lambda request: (left.pop(0) if left[1:] else left[0])(request)
+
+
 def endless(start: bytes, piece: bytes, pause: float = 0) -> Answer:
     """Sends until the client disconnects."""
     def answer(request: BaseHTTPRequestHandler) -> None:

@@ -3,13 +3,16 @@
 import json
 import ssl
 import subprocess
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from exports import Object, channel, said, write
-from file_host import Answer, FileHost, content, endless, file_host, raw, redirect
+from file_host import Answer, FileHost, content, endless, file_host, in_turn, raw, redirect
 from moves import Outcome, attempt
+
+from parley_convert._retries import Throttling, retry_after
 
 OK = b"HTTP/1.1 200 OK\r\n"
 
@@ -135,6 +138,45 @@ def test_a_host_that_never_answers_is_given_up(host: FileHost, tmp_path: Path) -
     host.answers["/mute"] = raw(b"")
     done = download(tmp_path, host, [*["/missing"] * 11, *["/mute"] * 12])
     assert (host.requests.count("/mute"), done.report.count("not downloaded: ")) == (10, 23)
+
+
+def busy(status: int, seconds: int = 0) -> Answer:
+    return raw(f"HTTP/1.1 {status} Busy\r\nRetry-After: {seconds}\r\n\r\n".encode())
+
+
+def test_throttled_and_broken_downloads_are_retried(host: FileHost, tmp_path: Path) -> None:
+    host.answers["/a"] = in_turn(busy(429, 1), busy(503), content(b"a"))
+    host.answers["/b"] = in_turn(busy(502), raw(OK + b"Content-Length: 5\r\n\r\nwh"),
+                                 content(b"whole"))
+    began = time.monotonic()
+    done = download(tmp_path, host, ["/a", "/b"])
+    assert (done.status, arrived(tmp_path, done)) == (0, [b"a", b"whole"])
+    assert time.monotonic() - began >= 1
+
+
+def test_a_retry_checks_its_hosts_again(host: FileHost, other: FileHost, tmp_path: Path) -> None:
+    host.answers["/away"] = in_turn(busy(429), redirect(f"{other.url}/good"))
+    done = download(tmp_path, host, ["/away"])
+    assert (host.requests, other.requests) == (["/away", "/away"], [])
+    assert "which --download-from does not name" in done.report
+
+
+def test_a_host_that_asks_for_an_hour_gets_no_more_requests(host: FileHost, tmp_path: Path) -> None:
+    host.answers["/a"] = busy(429, 3600)
+    done = download(tmp_path, host, ["/a", "/good"])
+    assert (done.status, host.requests, done.report.count("not downloaded: ")) == (3, ["/a"], 2)
+
+
+def test_a_host_that_only_throttles_is_waited_for_five_minutes() -> None:
+    throttling, now = Throttling(since=0), 0.0
+    while (pause := throttling.pause(now, 0, 0.5)) is not None:
+        now += pause
+    assert (260 < now <= 300, throttling.count < 20) == (True, True)
+
+
+def test_retry_after_has_seconds_or_a_date() -> None:
+    headers = ["7", "Thu, 01 Jan 1970 00:01:00 GMT", "", "-1", "nan", "\xb2"]
+    assert [retry_after(x, 20) for x in headers] == [7, 40, 0, 0, 0, 0]
 
 
 def test_files_of_withheld_messages_are_not_requested(host: FileHost, tmp_path: Path) -> None:

@@ -1,8 +1,10 @@
 """The folder for `parleyctl import --files`. A file appears in it only when it is complete."""
 
+import functools
 import hashlib
 import os
 import re
+from collections.abc import Iterator
 from pathlib import Path
 
 from ._fetch import DownloadError, Fetcher
@@ -31,26 +33,26 @@ class FileFolder:
                 self._fetcher.check_size(path.stat().st_size)
                 self.reused += 1
             else:
-                self._download(file, path, type_path)
+                self._fetcher.fetch(file.url, functools.partial(self._store, file, path))
                 self.downloaded += 1
             return within, media_type(type_path.read_text())
         except OSError as wrong:
             raise ExportError(f"{self.folder} cannot store the files: {wrong}") from None
 
-    def _download(self, file: LinkedFile, path: Path, type_path: Path) -> None:
-        with self._fetcher.get(file.url) as (content_type, chunks):
-            served = media_type(content_type)
-            if served == "text/html" and served not in (file.type, file.guessed_type):
-                raise DownloadError("the response is a web page, probably a login page")
-            self.folder.mkdir(0o700, parents=True, exist_ok=True)
-            path.parent.mkdir(exist_ok=True)
-            part = path.with_suffix(".part")
-            try:
-                with part.open("wb") as out:
-                    out.writelines(chunks)
-                    out.flush()
-                    os.fsync(out.fileno())
-                type_path.write_text(served)
-                part.replace(path)
-            finally:
-                part.unlink(missing_ok=True)
+    def _store(self, file: LinkedFile, path: Path, content_type: str,
+               chunks: Iterator[bytes]) -> None:
+        served = media_type(content_type)
+        if served == "text/html" and served not in (file.type, file.guessed_type):
+            raise DownloadError("the response is a web page, probably a login page")
+        self.folder.mkdir(0o700, parents=True, exist_ok=True)
+        path.parent.mkdir(exist_ok=True)
+        part = path.with_suffix(".part")
+        try:
+            with part.open("wb") as out:
+                out.writelines(chunks)
+                out.flush()
+                os.fsync(out.fileno())
+            path.with_suffix(".type").write_text(served)
+            part.replace(path)
+        finally:
+            part.unlink(missing_ok=True)
