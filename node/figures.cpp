@@ -294,6 +294,13 @@ void gather_push_apps(push_figures x, const std::vector<push_app>& apps, gatheri
   for (auto& app : apps)
     add(paused, x.apps[app.name].paused_lanes, {{"app", app.name}});
   out.put(std::move(paused));
+  auto throttled = family("parley_push_lanes_throttled",
+                          "Lanes of a push app that send more slowly, because the provider answers "
+                          "429 or 5xx. Absent without push apps.",
+                          MetricType::Gauge);
+  for (auto& app : apps)
+    add(throttled, x.apps[app.name].throttled_lanes, {{"app", app.name}});
+  out.put(std::move(throttled));
 }
 
 void gather_previews(const preview_meters& x, gathering& out) {

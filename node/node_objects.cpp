@@ -5,6 +5,7 @@
 #include "node/listening_socket.hpp"
 #include "node/node.hpp"
 #include "node/options/options_shared.hpp"
+#include "node/stop_on_signal.hpp"
 #include "persistence/backup/cluster/restore_job.hpp"
 #include "persistence/objects/file_bucket.hpp"
 #include "schema/text/utc.hpp"
@@ -122,14 +123,23 @@ status node::check_ignored_restore(const node_options& options, const incarnatio
 
 status node::load_backup(const node_options& options) {
   auto& how = options.objects;
+  stop_on_signal stop;
+  // With a stop token, a directory would get a timeout. A restore waits for a slow disk.
+  auto stop_of_target = is_s3(how.restore) ? stop.token() : std::stop_token{};
   std::unique_ptr<backup_target> target;
-  if (auto opened = backup_target::open({how.restore, how.s3, backup_key_}, {}, target);
-      !opened.ok())
+  std::unique_ptr<checked_objects> files;
+  auto opened = backup_target::open({how.restore, how.s3, backup_key_, retries_of_job()},
+                                    stop_of_target, target);
+  if (opened.ok() && bucket_)
+    opened =
+      checked_objects::open({how.files, how.s3, files_key_, retries_of_job()}, stop.token(), files);
+  if (!opened.ok())
     return opened;
+  std::optional<file_bucket> bucket; // `bucket_` has the short retry budget of clients.
+  if (files)
+    bucket.emplace(std::move(files), options.data_dir / "bucket");
   restore_order order{{how.restore_before, how.restore_moment}, how.restore_choice, how.founders};
-  auto pause = [](std::chrono::microseconds time) {
-    return pause_for(time, {}) && !is_told_to_stop();
-  };
+  auto pause = [&stop](std::chrono::microseconds time) { return pause_for(time, stop.token()); };
   restore_job job{*target, order, {wall_clock, pause}};
   std::vector<std::string> skipped;
   if (auto chosen = job.choose(skipped); !chosen.ok())
@@ -141,20 +151,22 @@ status node::load_backup(const node_options& options) {
   if (next.self.copy && options.clustered() && secrets_.service_token == manifest.service_token)
     return {ec::forbidden,
             "a copy needs a cluster key of its own, and --cluster-key is the original's"};
-  if (bucket_)
-    if (auto fits = bucket_->owner().begin_restore(next, options.nodes.size()); !fits.ok())
+  if (bucket)
+    if (auto fits = bucket->owner().begin_restore(next, options.nodes.size()); !fits.ok())
       return fits;
   if (auto why = job.warning_of_loss(); !why.empty())
     log::warn("event=takeover-loses-later-writes text={}", why);
   log_abandoned_changes(job.abandoned_changes());
-  auto take_file = [this, &manifest](shard_id shard, const file_ref& file,
-                                     const part_reader& read) {
-    if (bucket_)
-      return bucket_->put_if_absent(shard, file, incarnation::undrawn, manifest.time, read);
+  auto take_file = [this, &manifest, &bucket](shard_id shard, const file_ref& file,
+                                              const part_reader& read) {
+    if (bucket)
+      return bucket->put_if_absent(shard, file, incarnation::undrawn, manifest.time, read);
     return files_->has(file) ? status{} : write_to_disk(*files_, file, read);
   };
   restore_site site{shards_of_founder(options), *disk_, take_file, unless_told_to_stop};
   log::info("event=restoring time={} shards={}", in_utc(manifest.time), site.shards.count());
+  if (auto kept = job.loaded_shards(site.rows, site.shards); kept != 0)
+    log::info("event=restore-resumed shards={}", kept);
   auto done = job.load(site);
   if (done.ok())
     done = check_before_fencing(options);

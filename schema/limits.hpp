@@ -28,6 +28,7 @@
 #include "schema/limits/raft.hpp"
 #include "schema/limits/requests.hpp"
 #include "schema/limits/rescue.hpp"
+#include "schema/limits/retries.hpp"
 #include "schema/limits/rich.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/safety.hpp"

@@ -19,6 +19,7 @@ void relay_state::handle(relay_event& x) {
       rung != nullptr && !rung->skipped && !alarm_.rings(now_of(self).steady))
     return;
   actions out;
+  core_->follow_pushes(dir_->push_meters.has_backlog);
   core_->step(std::move(x), now_of(self), out);
   carry_out(std::move(out));
 }

@@ -13,6 +13,10 @@ void log_push_news(const push_news& x) {
       return log::warn("event=push-paused app={} host={} text={}", x.app, x.host, x.reason);
     case push_news::verb::resumed:
       return log::info("event=push-resumed app={} host={}", x.app, x.host);
+    case push_news::verb::throttled:
+      return log::warn("event=push-throttled app={} host={} text={}", x.app, x.host, x.reason);
+    case push_news::verb::unthrottled:
+      return log::info("event=push-unthrottled app={} host={}", x.app, x.host);
     case push_news::verb::refused:
       return log::info("event=push-refused app={} text={}", x.app, x.reason);
   }
@@ -65,6 +69,7 @@ void notifier_state::carry_out(push_actions&& what, const moment& now) {
   for (auto& x : what.news)
     log_push_news(x);
   dir_->push_meters.publish(core_.figures());
+  dir_->push_meters.has_backlog = core_.has_backlog(now.steady);
   shown_->show(0, core_.figures().waiting);
   carry(self, *dir_, {}, std::move(what));
   alarm_.set(self, core_.next_deadline(), now.steady, tick{});

@@ -1,5 +1,6 @@
 #include "node/backup/backup_context.hpp"
 
+#include "actors/log.hpp"
 #include "persistence/objects/pause.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/disk.hpp"
@@ -17,6 +18,11 @@ std::string name_of_backup_key(const std::string& key) {
 
 } // namespace
 
+retry_options retries_of_job() {
+  return retry_options::for_job(
+    [](const std::string& why) { log::warn("event=s3-retrying text={}", why); });
+}
+
 const restore_note* backup_context::note_of(const standing& x) const {
   return restored && restored->moment == x.self.restored_from ? restored.get() : nullptr;
 }
@@ -26,6 +32,13 @@ object_place backup_context::place_of(const std::string& target, const std::stri
   if (auto at = std::ranges::find(keys, writing, name_of_backup_key); at != keys.end())
     std::iter_swap(keys.begin(), at);
   return {target, s3, shared_keys{std::move(keys)}};
+}
+
+object_place backup_context::place_of_job(const std::string& target,
+                                          const std::string& writing) const {
+  auto result = place_of(target, writing);
+  result.retries = retries_of_job();
+  return result;
 }
 
 std::string backup_context::name_of_key() const {

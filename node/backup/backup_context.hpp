@@ -10,6 +10,9 @@
 
 namespace parley {
 
+/// Returns the retry options for a backup, a verification or a restore. They log long delays.
+retry_options retries_of_job();
+
 /// This node's store, files and S3 settings.
 struct backup_context {
   backup_source local;
@@ -30,6 +33,9 @@ struct backup_context {
   /// The place has the keys of this moment. If one has the name `writing`, it comes first, so that
   /// all nodes write a backup with one key.
   object_place place_of(const std::string& target, const std::string& writing = {}) const;
+
+  /// The same with retries_of_job().
+  object_place place_of_job(const std::string& target, const std::string& writing = {}) const;
 
   /// Tells keys apart, and reveals nothing of them.
   std::string name_of_key() const;

@@ -28,7 +28,7 @@ class backup_share::upload {
 public:
   upload(const backup_context& context, shard_layouts& layouts, const admin::backup_step& order)
       : context_(context), layouts_(layouts), id_(order.id), plan_(order.plan), key_(order.key),
-        place_(context.place_of(plan_.target, order.key)), kept_(context.files->keep_all()),
+        place_(context.place_of_job(plan_.target, order.key)), kept_(context.files->keep_all()),
         pace_(plan_.rate, stop_.get_token()) {
     part_.results.resize(shard_count);
   }

@@ -157,7 +157,7 @@ void cluster_backups::run(const admin::cluster_backup& job, cause why,
   std::unique_ptr<backup_target> target;
   auto done = context_.check(job.plan.target);
   if (done.ok())
-    done = backup_target::open(context_.place_of(job.plan.target), stop, target);
+    done = backup_target::open(context_.place_of_job(job.plan.target), stop, target);
   if (done.ok())
     done = verifies ? verify(job.plan, *target, stop) : create(job.plan, why, *target, stop);
   auto is_cancelled = !done.ok() && endpoint_->cluster_backups->is_cancelled();

@@ -23,7 +23,7 @@ status cast_vote(object_store& in, const std::string& round, char kind, uint64_t
                  round_votes& out) {
   std::vector<std::string> names;
   auto own = round + kind + in_hex(value);
-  auto done = in.put(own, {});
+  auto done = in.put_marker(own, {});
   if (done.ok())
     done = in.list(round, names);
   if (done.ok() && !std::ranges::binary_search(names, own))

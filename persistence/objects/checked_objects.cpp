@@ -42,7 +42,7 @@ checked_objects::checked_objects(std::shared_ptr<object_store> store, std::strin
 status checked_objects::open(const object_place& at, std::stop_token stop,
                              std::unique_ptr<checked_objects>& out) {
   std::unique_ptr<object_store> store;
-  auto opened = open_object_store(at.target, at.s3, std::move(stop), store);
+  auto opened = open_object_store(at.target, at.s3, std::move(stop), store, at.retries);
   if (opened.ok())
     out = std::make_unique<checked_objects>(std::move(store), at.target, at.key);
   return opened;

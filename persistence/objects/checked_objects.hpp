@@ -15,6 +15,7 @@ struct object_place {
   std::string target;
   s3_options s3;
   shared_keys key; ///< Empty: the objects are plain.
+  retry_options retries{};
 };
 
 /// Objects that cannot change unnoticed. DO NOT CHANGE their form:

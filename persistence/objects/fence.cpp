@@ -17,13 +17,13 @@ std::string name_of_fence(const standing& x, uint64_t whom) {
 status put_fence(checked_objects& in, const standing& by, uint64_t whom) {
   if (whom == by.self.id || whom == incarnation::undrawn)
     return {};
-  return in.store().put(name_of_fence(by, whom), "A restore of the backup of "
-                                                   + in_utc(by.self.restored_from)
-                                                   + " has taken over.\n");
+  return in.store().put_marker(name_of_fence(by, whom), "A restore of the backup of "
+                                                          + in_utc(by.self.restored_from)
+                                                          + " has taken over.\n");
 }
 
 status put_lost_fence(checked_objects& in, const standing& x) {
-  return in.store().put(name_of_fence(x, x.self.id), "A competing takeover has won.\n");
+  return in.store().put_marker(name_of_fence(x, x.self.id), "A competing takeover has won.\n");
 }
 
 status check_fence(checked_objects& in, const standing& x) {

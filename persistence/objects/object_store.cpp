@@ -59,7 +59,7 @@ void share_s3_credentials(s3_options& s3, const std::stop_token& stop) {
 }
 
 status open_object_store(const std::string& target, const s3_options& s3, std::stop_token stop,
-                         std::unique_ptr<object_store>& out) {
+                         std::unique_ptr<object_store>& out, const retry_options& retries) {
   if (auto wrong = why_not_target(target); !wrong.empty())
     return {ec::malformed, wrong};
   if (!is_s3(target)) {
@@ -74,7 +74,7 @@ status open_object_store(const std::string& target, const s3_options& s3, std::s
     return usable;
   auto credentials = s3.renewal ? s3.renewal : renewal_for(settings, stop);
   out = std::make_unique<s3_store>(std::move(settings), target.substr(s3_scheme.size()),
-                                   std::move(credentials), std::move(stop));
+                                   std::move(credentials), std::move(stop), retries);
   return {};
 }
 

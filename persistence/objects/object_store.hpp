@@ -1,8 +1,10 @@
 #pragma once
 
 #include "schema/error.hpp"
+#include "schema/limits/backups.hpp"
 
 #include <filesystem>
+#include <functional>
 #include <future>
 #include <memory>
 #include <span>
@@ -29,6 +31,19 @@ struct s3_options {
   std::shared_ptr<s3_renewal> renewal{};
 };
 
+/// Says how long a request to S3 is retried.
+struct retry_options {
+  std::chrono::seconds budget = limits::s3_retry_budget;
+
+  /// Is told the error, at a bounded rate, while retries take longer than the default budget.
+  std::function<void(const std::string& why)> on_delay{};
+
+  /// Returns the options for a backup, a verification or a restore.
+  static retry_options for_job(std::function<void(const std::string&)> on_delay) {
+    return {limits::s3_job_retry_budget, std::move(on_delay)};
+  }
+};
+
 /// Named byte strings in a directory or in S3. A name is a relative path of letters, digits and
 /// `./-`. Each call blocks, and any thread may make it.
 ///
@@ -39,6 +54,12 @@ public:
 
   /// Stores the object durably, whole or not at all.
   virtual status put(const std::string& name, std::string_view bytes) = 0;
+
+  /// Stores an object of which only the existence counts, and which others may be writing too. Some
+  /// stores allow one write a second for each name.
+  virtual status put_marker(const std::string& name, std::string_view bytes) {
+    return put(name, bytes);
+  }
 
   /// Returns `unknown_file` if there is no such object.
   virtual status get(const std::string& name, std::string& out) = 0;
@@ -75,6 +96,6 @@ void share_s3_credentials(s3_options& s3, const std::stop_token& stop);
 /// Sends no request yet. After `stop`, waiting calls end with `stopping`. A directory has a timeout
 /// only if `stop` can be requested: a restore waits for a slow disk.
 status open_object_store(const std::string& target, const s3_options& s3, std::stop_token stop,
-                         std::unique_ptr<object_store>& out);
+                         std::unique_ptr<object_store>& out, const retry_options& retries = {});
 
 } // namespace parley

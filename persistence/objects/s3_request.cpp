@@ -7,6 +7,7 @@
 
 #include <curl/curl.h>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -80,6 +81,10 @@ status s3_connection::send(const s3_request& x, s3_answer& out) {
   set(CURLOPT_ERRORBUFFER, why.data());
   auto result = curl_easy_perform(curl);
   curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &out.status);
+  curl_off_t retry_after = 0;
+  curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &retry_after);
+  out.retry_after = std::clamp<std::chrono::seconds>(std::chrono::seconds{retry_after}, {},
+                                                     2 * limits::s3_job_retry_budget);
   curl_easy_reset(curl); // The options point to what ends here.
   if (result == CURLE_OK)
     return {};

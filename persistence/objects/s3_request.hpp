@@ -3,6 +3,7 @@
 #include "schema/error.hpp"
 #include "schema/ids.hpp"
 
+#include <chrono>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -40,6 +41,7 @@ struct s3_request {
 struct s3_answer {
   long status = 0;
   std::string body;
+  std::chrono::seconds retry_after{};
 
   bool is_success() const noexcept {
     return status / 100 == 2;
@@ -48,6 +50,10 @@ struct s3_answer {
   /// Returns true if the other side is busy or has failed, so that a later request may succeed.
   bool may_pass() const noexcept {
     return status >= 500 || status == 429;
+  }
+
+  bool is_throttled() const noexcept {
+    return status == 429 || status == 503;
   }
 };
 

@@ -4,6 +4,7 @@
 #include "persistence/objects/s3_signature.hpp"
 #include "persistence/objects/s3_sources.hpp"
 #include "persistence/objects/s3_text.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits/backups.hpp"
 
 #include <algorithm>
@@ -25,13 +26,21 @@ time_us time_of_system() {
   return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
 }
 
+time_us steady_time() {
+  auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+}
+
 } // namespace
 
 s3_store::s3_store(s3_settings how, const std::string& place,
-                   std::shared_ptr<s3_renewal> credentials, std::stop_token stop)
+                   std::shared_ptr<s3_renewal> credentials, std::stop_token stop,
+                   retry_options retries)
     : how_(std::move(how)), bucket_(place.substr(0, place.find('/'))),
       prefix_(place.substr(std::min(bucket_.size() + 1, place.size()))), stop_(std::move(stop)),
-      credentials_(std::move(credentials)) {
+      credentials_(std::move(credentials)),
+      retrier_(std::move(retries),
+               {steady_time, [this](auto time) { return pause_for(time, stop_); }}, random_number) {
   if (!prefix_.empty() && !prefix_.ends_with('/'))
     prefix_ += '/';
 }
@@ -43,6 +52,16 @@ std::string s3_store::path_of(const std::string& name) const {
 status s3_store::put(const std::string& name, std::string_view bytes) {
   std::string unused;
   return call({"PUT", "s3:PutObject", path_of(name), {}, bytes}, unused);
+}
+
+status s3_store::put_marker(const std::string& name, std::string_view bytes) {
+  return retrier_.run([&] {
+    std::string unused;
+    auto written = call_once({"PUT", "s3:PutObject", path_of(name), {}, bytes}, unused);
+    auto exists =
+      written.is_throttled && call_once({"GET", "s3:GetObject", path_of(name)}, unused).done.ok();
+    return exists ? attempt_result{} : written;
+  });
 }
 
 status s3_store::get(const std::string& name, std::string& out) {
@@ -135,15 +154,10 @@ std::string s3_store::warning_of_versions() {
 }
 
 status s3_store::call(const operation& x, std::string& body) {
-  std::chrono::microseconds pause = limits::s3_first_pause;
-  for (unsigned tries = 1;; ++tries, pause *= 4) {
-    auto done = call_once(x, body);
-    if (done.code != ec::retry || tries == limits::s3_tries || !pause_for(pause, stop_))
-      return done;
-  }
+  return retrier_.run([&] { return call_once(x, body); });
 }
 
-status s3_store::call_once(const operation& x, std::string& body) {
+attempt_result s3_store::call_once(const operation& x, std::string& body) {
   s3_credentials credentials;
   auto done = how_.asks_for_credentials() ? credentials_->get(time_of_system(), credentials)
                                           : fetch_s3_credentials(how_, stop_, credentials);
@@ -151,9 +165,9 @@ status s3_store::call_once(const operation& x, std::string& body) {
   if (done.ok())
     done = send(x, credentials, answer);
   if (!done.ok())
-    return done;
+    return {done};
   if (!answer.is_success())
-    return explain(x, answer, credentials);
+    return {explain(x, answer, credentials), answer.is_throttled(), answer.retry_after};
   body = std::move(answer.body);
   return {};
 }

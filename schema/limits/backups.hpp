@@ -73,9 +73,23 @@ inline constexpr auto s3_connects_within = 5s;
 inline constexpr size_t s3_slowest_rate = 1024;
 inline constexpr auto s3_slow_for = 10s;
 
-/// Times that such a request is sent, and the first pause; each further one is four times as long.
+/// A failed request is retried for so long: if a client or a periodic task waits for it, and in a
+/// backup, a verification or a restore, which would lose hours of work.
+inline constexpr auto s3_retry_budget = 2s;
+inline constexpr auto s3_job_retry_budget = 5min;
+
+/// Times that it is sent even if that takes longer, and the pauses, which double.
 inline constexpr unsigned s3_tries = 3;
 inline constexpr auto s3_first_pause = 200ms;
+inline constexpr auto s3_longest_pause = 10s;
+
+/// Requests in flight of one job, or to the bucket of --files, while S3 does not throttle. Further
+/// ones check this often whether they may start.
+inline constexpr size_t s3_requests = 32;
+inline constexpr auto s3_limit_polled_every = 20ms;
+
+/// A job that retries for longer than s3_retry_budget says so at most this often.
+inline constexpr auto s3_delay_reported_every = 30s;
 
 /// A node gives up a request to a directory after this, so that a hung mount has a reason before
 /// `parleyctl status` warns of the lag.

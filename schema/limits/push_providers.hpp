@@ -35,6 +35,15 @@ inline constexpr auto vapid_signature_for = 12h;
 /// Lanes for the Web Push hosts that only users have named. Windows alone has some dozens of hosts.
 inline constexpr size_t push_user_lanes = 128;
 
+/// A lane keeps this share of its requests free of a conversation that has sent more notifications
+/// in a row than a small room has members.
+inline constexpr size_t push_lane_reserve_percent = 20;
+
+/// Large rooms notify no further members while a lane has so many notifications queued, unless its
+/// provider has accepted none for the time after that. A failed provider must not delay the others.
+inline constexpr size_t push_lane_backlog = 128;
+inline constexpr auto push_lane_stalled_after = 5s;
+
 /// An unused lane is forgotten after this time, which is longer than the waits of devices.
 inline constexpr auto push_lane_idle = 20min;
 

@@ -1,6 +1,6 @@
 #include "tools/client/engine.hpp"
 
-#include "actors/core/net/backoff.hpp"
+#include "schema/backoff.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/requests.hpp"

@@ -32,8 +32,10 @@ std::string seconds_in_words(std::chrono::seconds x) {
 }
 
 std::string why_still_queued(const push_lane& x) {
-  return x.is_paused() ? x.trouble()
-                       : "it could not leave in " + seconds_in_words(limits::push_leaves_within);
+  if (x.is_paused())
+    return x.trouble();
+  return "it could not leave in " + seconds_in_words(limits::push_leaves_within)
+         + (x.is_throttled() ? ", because the provider throttles" : "");
 }
 
 push_verdict verdict_without_answer(const push_answer& x) {
@@ -62,7 +64,7 @@ void notifier::step(const push_settings& x, const moment& now, push_actions& out
     if (why_not_app(name.first).empty() && before.contains(name.first)
         && before.at(name.first).pool == apps_.at(name.first).pool)
       continue;
-    resume(each, out);
+    reset(each, out);
     each.asking = 0;
     send_from(each, now, out);
   }
@@ -94,7 +96,8 @@ void notifier::step(push_job&& x, const moment& now, push_actions& out) {
     return finish(number, {push_outcome::later, "too many push services are in use"}, now, out);
   in->used_at = now.steady;
   set_deadline(number, now.steady + limits::push_leaves_within);
-  if (auto last = in->queue(number, job.kind))
+  made.place = in->queue(number, job, now.steady);
+  if (auto last = in->overflow())
     finish(*last, {push_outcome::later, "too many notifications wait"}, now, out);
   send_from(*in, now, out);
 }
@@ -143,6 +146,10 @@ notifier::time notifier::next_deadline() const noexcept {
   return deadlines_.empty() ? look_at_ : std::min(look_at_, deadlines_.begin()->first);
 }
 
+bool notifier::has_backlog(time now) const noexcept {
+  return std::ranges::any_of(lanes_, [now](auto& x) { return x.second.has_backlog(now); });
+}
+
 // -- apps and lanes --------------------------------------------------------------
 
 std::string notifier::why_not_app(const std::string& name) const {
@@ -173,7 +180,7 @@ bool notifier::make_room_for_lane() {
   const lane* least = nullptr;
   for (auto& [name, x] : lanes_) {
     count += x.by_user ? 1 : 0;
-    if (x.by_user && x.is_idle() && !x.is_paused()
+    if (x.by_user && x.is_idle() && !x.is_paused() && !x.is_throttled()
         && (least == nullptr
             || std::tie(x.has_answered, x.used_at) < std::tie(least->has_answered, least->used_at)))
       least = &x;
@@ -201,6 +208,32 @@ void notifier::resume(lane& x, push_actions& out) {
     out.news.push_back({push_news::verb::resumed, x.name.first, x.name.second});
   }
   x.resume();
+}
+
+void notifier::adapt(lane& x, const push_verdict& verdict, const moment& now, push_actions& out) {
+  auto was_throttled = x.is_throttled();
+  if (verdict.outcome != push_outcome::later)
+    x.on_accepted(now.steady);
+  else if (verdict.throttles)
+    x.on_throttled(now.steady);
+  if (was_throttled && !x.is_throttled())
+    note_unthrottled(x, out);
+  if (was_throttled || !x.is_throttled())
+    return;
+  ++figures_.apps[x.name.first].throttled_lanes;
+  out.news.push_back({push_news::verb::throttled, x.name.first, x.name.second, verdict.reason});
+}
+
+void notifier::reset(lane& x, push_actions& out) {
+  resume(x, out);
+  if (x.is_throttled())
+    note_unthrottled(x, out);
+  x.end_throttling();
+}
+
+void notifier::note_unthrottled(const lane& x, push_actions& out) {
+  --figures_.apps[x.name.first].throttled_lanes;
+  out.news.push_back({push_news::verb::unthrottled, x.name.first, x.name.second});
 }
 
 // -- requests --------------------------------------------------------------------
@@ -237,7 +270,7 @@ void notifier::send_first(lane& x, const app& by, const moment& now, push_action
   auto made = by.protocol->prepare(*first.job, now.wall);
   if (!made.request)
     return finish(number, std::move(made.instead), now, out);
-  x.remove(number, first.job->kind);
+  x.dequeue(first.place);
   first.credential = made.credential;
   send(number, *std::move(made.request), by, now, out);
 }
@@ -261,6 +294,10 @@ void notifier::end_job(const push_answer& x, bool is_current, const moment& now,
   auto verdict = x.how == push_answer::ending::answered
                    ? ended.sent_by->judge(*ended.job, x, ended.credential)
                    : verdict_without_answer(x);
+  auto app = apps_.find(ended.job->to.app);
+  if (x.how == push_answer::ending::answered && app != apps_.end()
+      && app->second.protocol == ended.sent_by) // Else the app has changed since.
+    adapt(*ended.in, verdict, now, out);
   if (is_current && verdict.pauses)
     pause(*ended.in, verdict.reason, now, out);
   else if (is_current && ended.in->is_paused())
@@ -306,7 +343,7 @@ void notifier::finish(uint64_t number, push_verdict x, const moment& now, push_a
   if (x.outcome == push_outcome::refused)
     out.news.push_back({push_news::verb::refused, job.to.app, {}, result.reason});
   if (ended.in != nullptr)
-    ended.in->remove(number, job.kind);
+    ended.in->finish(ended.place, job);
   out.inboxes.push_back({job.user, std::move(result)});
   --figures_.waiting;
   forget(number);
@@ -331,14 +368,14 @@ void notifier::look_after(const moment& now, push_actions& out) {
     send_from(x, now, out);
     auto unused_at = x.used_at + limits::push_lane_idle;
     if (x.is_idle() && now.steady >= unused_at) {
-      resume(x, out);
+      reset(x, out);
       at = lanes_.erase(at);
       continue;
     }
     // A pause must end soon after its app has changed, and only a step brings that news.
-    look_at_ =
-      std::min(look_at_,
-               x.is_idle() && !x.is_paused() ? unused_at : now.steady + limits::push_figures_every);
+    look_at_ = std::min(look_at_, x.is_idle() && !x.is_paused() && !x.is_throttled()
+                                    ? unused_at
+                                    : now.steady + limits::push_figures_every);
     ++at;
   }
   figures_.oldest = returned_.oldest(now.steady);

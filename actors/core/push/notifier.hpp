@@ -17,7 +17,7 @@ namespace parley {
 
 /// For the log.
 struct push_news {
-  enum class verb : uint8_t { paused, resumed, refused };
+  enum class verb : uint8_t { paused, resumed, refused, throttled, unthrottled };
 
   verb what = verb::paused;
   std::string app{};
@@ -61,6 +61,9 @@ public:
   /// `never` while it has no jobs and no lanes.
   time next_deadline() const noexcept;
 
+  /// Returns true if large rooms should wait with notifying further members.
+  bool has_backlog(time now) const noexcept;
+
   const push_figures& figures() const noexcept {
     return figures_;
   }
@@ -87,6 +90,7 @@ private:
   struct task {
     std::optional<push_job> job;
     lane* in = nullptr;
+    push_lane::place place{};
     time deadline{};
     std::shared_ptr<push_protocol> sent_by{}; ///< Null while it is queued.
     uint64_t epoch = 0;
@@ -112,6 +116,14 @@ private:
 
   void pause(lane& x, const std::string& reason, const moment& now, push_actions& out);
   void resume(lane& x, push_actions& out);
+
+  /// Adapts the lane's limit of requests to an answer of its provider.
+  void adapt(lane& x, const push_verdict& verdict, const moment& now, push_actions& out);
+
+  /// Ends the pause and the throttling of a lane whose app has changed, or that is unused.
+  void reset(lane& x, push_actions& out);
+
+  void note_unthrottled(const lane& x, push_actions& out);
 
   void set_deadline(uint64_t number, time at);
   void forget(uint64_t number);

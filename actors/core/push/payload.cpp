@@ -144,8 +144,10 @@ push_verdict verdict_by_status(const push_answer& x, std::string reason) {
     return {};
   if (x.status != 429 && x.status < 500)
     return {push_outcome::refused, std::move(reason)};
-  return {push_outcome::later, std::move(reason),
-          std::clamp<seconds>(x.retry_after, seconds{0}, limits::push_life)};
+  return {.outcome = push_outcome::later,
+          .reason = std::move(reason),
+          .retry_after = std::clamp<seconds>(x.retry_after, seconds{0}, limits::push_life),
+          .throttles = true};
 }
 
 push_protocol::prepared refusal(std::string reason) {

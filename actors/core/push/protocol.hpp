@@ -16,7 +16,8 @@ struct push_verdict {
   push_outcome outcome = push_outcome::sent;
   std::string reason{};
   std::chrono::seconds retry_after{};
-  bool pauses = false; ///< Every request of the lane would fail likewise.
+  bool pauses = false;    ///< Every request of the lane would fail likewise.
+  bool throttles = false; ///< The provider is over a quota, or overloaded.
 };
 
 /// The protocol of one app: its requests, the meaning of answers, and the credential that its

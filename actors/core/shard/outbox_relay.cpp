@@ -1,6 +1,6 @@
 #include "actors/core/shard/outbox_relay.hpp"
 
-#include "actors/core/net/backoff.hpp"
+#include "schema/backoff.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"

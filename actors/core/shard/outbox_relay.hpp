@@ -38,6 +38,11 @@ public:
   /// After a refusal the outbox relay goes on as `fresh`: deletions may be repeated.
   void step(const committed& event, writer_id fresh, moment now, actions& out);
 
+  /// While this node's push notifications have a backlog, large rooms notify no further members.
+  void follow_pushes(bool has_backlog) noexcept {
+    has_push_backlog_ = has_backlog;
+  }
+
   /// When the next tick is due.
   std::chrono::microseconds next_deadline() const;
 
@@ -121,6 +126,7 @@ private:
   std::set<row_key> fan_outs_; ///< The notes that have further members to read.
   conversation_id last_fanned_out_;
   bool reading_members_ = false;
+  bool has_push_backlog_ = false;
   std::chrono::microseconds read_members_at_ = never;
   std::chrono::microseconds paced_until_{};
   moment now_;

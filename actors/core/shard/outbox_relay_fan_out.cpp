@@ -52,6 +52,10 @@ void outbox_relay::read_members() {
   auto next = reading_members_ ? std::nullopt : next_fan_out();
   if (!next)
     return;
+  if (has_push_backlog_) {
+    read_members_at_ = now_.steady + limits::fan_out_page_every;
+    return;
+  }
   reading_members_ = true;
   last_fanned_out_ = next->first;
   paced_until_ = now_.steady + limits::fan_out_page_every;

@@ -2,6 +2,7 @@
 
 #include "actors/core/telemetry/meters.hpp"
 
+#include <atomic>
 #include <map>
 #include <mutex>
 #include <string>
@@ -13,6 +14,7 @@ struct push_figures {
   struct of_app {
     std::array<uint64_t, 4> results{}; ///< By push_outcome.
     uint32_t paused_lanes = 0;
+    uint32_t throttled_lanes = 0;
   };
 
   std::map<std::string, of_app> apps{};
@@ -35,6 +37,9 @@ public:
     std::lock_guard guard{mutex_};
     return now_;
   }
+
+  /// A provider is slower than its notifications come, so the fan-out of large rooms waits.
+  std::atomic<bool> has_backlog{false};
 
 private:
   mutable std::mutex mutex_;

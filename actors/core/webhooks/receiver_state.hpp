@@ -2,6 +2,7 @@
 
 #include "actors/core/webhooks/post.hpp"
 #include "schema/limits/webhooks.hpp"
+#include "schema/retry.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -49,10 +50,8 @@ public:
     if (now < try_at_)
       return;
     time usual = limits::webhook_pauses[std::min(failures_++, limits::webhook_pauses.size() - 1)];
-    auto fifth = static_cast<uint64_t>(usual.count()) / 5;
-    auto pause = usual + time{drawn % (2 * fifth + 1)} - time{fifth};
     std::chrono::seconds most = limits::webhook_retry_after_max;
-    try_at_ = now + std::max<time>(pause, std::min(x.retry_after, most));
+    try_at_ = now + std::min<time>(retry_pause(usual, std::min(x.retry_after, most), drawn), most);
   }
 
 private:

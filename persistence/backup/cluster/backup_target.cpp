@@ -55,8 +55,8 @@ made_backup summary_of(const backup_manifest& x, const std::string& target) {
 status backup_target::open(const object_place& at, std::stop_token stop,
                            std::unique_ptr<backup_target>& out) {
   std::unique_ptr<checked_objects> objects;
-  auto opened =
-    checked_objects::open({at.target, at.s3, shared_keys{at.key.get()}}, std::move(stop), objects);
+  auto opened = checked_objects::open({at.target, at.s3, shared_keys{at.key.get()}, at.retries},
+                                      std::move(stop), objects);
   if (opened.ok())
     out = std::make_unique<backup_target>(std::move(objects));
   return opened;

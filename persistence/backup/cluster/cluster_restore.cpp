@@ -1,6 +1,7 @@
 #include "persistence/backup/cluster/cluster_restore.hpp"
 
 #include "persistence/backup/cluster/change_replay.hpp"
+#include "persistence/backup/cluster/restore_checkpoint.hpp"
 #include "persistence/backup/node/needed_files.hpp"
 #include "persistence/disk_cipher.hpp"
 #include "persistence/files/file_completion.hpp"
@@ -76,6 +77,21 @@ struct shard_loader {
     return done;
   }
 
+  status resume_backup(uint8_t loaded) {
+    auto beginning = beginning_of_restore(loaded);
+    auto done = to.rows.write({&beginning, 1});
+    for (uint8_t i = 0; done.ok() && i < shard_count; ++i) {
+      if (!to.shards[i])
+        continue;
+      done = advise(i < loaded ? load_index({i}) : load_rows({i}));
+      if (done.ok() && i >= loaded) {
+        auto checkpoint = checkpoint_of_restore(from, to.shards, static_cast<uint8_t>(i + 1));
+        done = to.rows.write({&checkpoint, 1});
+      }
+    }
+    return done;
+  }
+
   status load_changes(size_t first) {
     auto done = replay_changes(
       from, first, [this](auto& batch) { return apply(batch); }, shipped, to.progress);
@@ -92,9 +108,13 @@ struct shard_loader {
     return x;
   }
 
+  status load_index(shard_id shard) {
+    return from.target->read(shard, from.manifest.shards[shard.value].index, indexes[shard.value]);
+  }
+
   status load_rows(shard_id shard) {
     auto& index = indexes[shard.value];
-    auto done = from.target->read(shard, from.manifest.shards[shard.value].index, index);
+    auto done = load_index(shard);
     for (auto names : {&index.pieces, &index.deltas})
       for (auto& name : *names)
         if (done.ok())
@@ -290,6 +310,13 @@ status load_shards(const stored_backup& from, const restore_site& to, frame& set
   return done.ok() ? loader.load_changes(0) : done;
 }
 
+status resume_shards(const stored_backup& from, uint8_t loaded, const restore_site& to,
+                     frame& settings) {
+  shard_loader loader{from, to, settings};
+  auto done = loader.resume_backup(loaded);
+  return done.ok() ? loader.load_changes(0) : done;
+}
+
 status load_changes(const stored_backup& from, size_t first, const restore_site& to,
                     frame& settings) {
   return shard_loader{from, to, settings}.load_changes(first);
@@ -320,11 +347,10 @@ status read_backup_rows(const stored_backup& from, shard_id shard, std::string_v
   return pieces.failure;
 }
 
-effect beginning_of_restore() {
-  effect result;
-  for (uint8_t i = 0; i < shard_count; ++i)
+effect beginning_of_restore(uint8_t kept) {
+  auto result = kept == 0 ? empty_checkpoint() : effect{};
+  for (uint8_t i = kept; i < shard_count; ++i)
     result.cleared.push_back(keys::everything(shard_id{i}));
-  result.put(keys::restoring(), record::encode(record::counter{1}));
   result.erase(keys::restored());
   return result;
 }

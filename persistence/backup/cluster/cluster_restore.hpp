@@ -29,6 +29,11 @@ struct restore_site {
 /// shard 0's settings, even if that shard is not loaded.
 status load_shards(const stored_backup& from, const restore_site& to, frame& settings);
 
+/// Does the same, with a checkpoint after each shard (restore_checkpoint.hpp). Keeps the first
+/// `loaded` shards, and empties the others first.
+status resume_shards(const stored_backup& from, uint8_t loaded, const restore_site& to,
+                     frame& settings);
+
 /// Does the same for shards that have the backup, and the changes before `from.changes[first]`.
 status load_changes(const stored_backup& from, size_t first, const restore_site& to,
                     frame& settings);
@@ -38,8 +43,9 @@ status load_changes(const stored_backup& from, size_t first, const restore_site&
 status read_backup_rows(const stored_backup& from, shard_id shard, std::string_view kinds,
                         std::map<key, frame>& out);
 
-/// Empties all shards, and keeps nodes from starting in the store until end_of_restore().
-effect beginning_of_restore();
+/// Empties all shards but the first `kept`, and keeps nodes from starting in the store until
+/// end_of_restore().
+effect beginning_of_restore(uint8_t kept = 0);
 
 /// Returns the rows that make loaded shards the store of the incarnation `next`.
 effect rows_of_node(const backup_manifest& manifest, const incarnation& next, shard_set shards,

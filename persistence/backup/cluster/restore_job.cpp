@@ -2,12 +2,15 @@
 
 #include "persistence/backup/cluster/abandoned_changes.hpp"
 #include "persistence/backup/cluster/access_review.hpp"
+#include "persistence/backup/cluster/restore_checkpoint.hpp"
 #include "persistence/backup/restored_state.hpp"
 #include "persistence/objects/fence.hpp"
 #include "persistence/secrets.hpp"
+#include "schema/backoff.hpp"
 #include "schema/id_text.hpp"
 #include "schema/limits/backups.hpp"
 
+#include <array>
 #include <utility>
 
 namespace parley {
@@ -58,12 +61,19 @@ std::vector<std::string> restore_job::abandoned_changes() const {
   return describe_abandoned(from_, later);
 }
 
+size_t restore_job::loaded_shards(const row_view& rows, shard_set shards) const {
+  uint8_t loaded = 0;
+  return read_checkpoint(rows, from_, shards, loaded).ok()
+           ? (shards << (shard_count - loaded)).count()
+           : 0;
+}
+
 status restore_job::load(const restore_site& to) {
   site_ = &to;
   shipped_settings_ = {};
-  auto beginning = beginning_of_restore();
-  auto done = to.rows.write({&beginning, 1});
-  return done.ok() ? load_shards(from_, to, shipped_settings_) : done;
+  uint8_t loaded = 0;
+  auto done = read_checkpoint(to.rows, from_, to.shards, loaded);
+  return done.ok() ? resume_shards(from_, loaded, to, shipped_settings_) : done;
 }
 
 // -- fencing ----------------------------------------------------------------------------------
@@ -80,7 +90,7 @@ status restore_job::fence_and_catch_up(const founders& who) {
   } else if (done.ok()) {
     if (done = fence(meeting); !done.ok() || !must_catch_up())
       return done;
-    done = choose_final(meeting, final);
+    done = insist([&] { return choose_final(meeting, final); });
   }
   return done.ok() ? catch_up(std::move(final)) : done;
 }
@@ -117,7 +127,19 @@ status restore_job::fence(const founders_meeting& meeting) {
   if (auto alone = check_rivals(meeting); !alone.ok())
     return alone;
   has_fenced_ = true;
-  return put_fence(target_.objects(), from_.standing_of(order_.choice), from_.live);
+  return insist(
+    [this] { return put_fence(target_.objects(), from_.standing_of(order_.choice), from_.live); });
+}
+
+/// The original serves no more once it is fenced, so giving up would only prolong the outage.
+status restore_job::insist(const std::function<status()>& step) const {
+  for (unsigned tries = 0;; ++tries) {
+    auto done = step();
+    if (done.code != ec::retry || !has_fenced_)
+      return done;
+    if (!clock_.pause(doubled(limits::s3_first_pause, tries, limits::s3_longest_pause)))
+      return {ec::stopping, "stopped while restoring"};
+  }
 }
 
 /// The original reports a shipment only if it finds no fence afterwards, so the first choice has
@@ -143,11 +165,16 @@ status restore_job::catch_up(stored_backup to) {
   if (to.path == from_.path)
     return {};
   auto continues = false;
-  if (auto rebased = rebase_restore(from_, to, continues); !rebased.ok())
+  if (auto rebased = insist([&] { return rebase_restore(from_, to, continues); }); !rebased.ok())
     return rebased;
   auto first = from_.changes.size() - std::min<size_t>(from_.changes.size(), 2);
   from_ = std::move(to);
-  return continues ? load_changes(from_, first, *site_, shipped_settings_) : load(*site_);
+  if (!continues)
+    return insist([this] { return load(*site_); });
+  auto checkpoint = checkpoint_of_restore(from_, site_->shards, shard_count);
+  if (auto written = site_->rows.write({&checkpoint, 1}); !written.ok())
+    return written;
+  return insist([this, first] { return load_changes(from_, first, *site_, shipped_settings_); });
 }
 
 // -- the end ----------------------------------------------------------------------------------
@@ -171,7 +198,7 @@ status restore_job::read_settings(cluster_settings& out) const {
 
 status restore_job::finish() {
   cluster_settings before;
-  if (auto read = read_settings(before); !read.ok())
+  if (auto read = insist([&] { return read_settings(before); }); !read.ok())
     return read;
   auto& made = from_.manifest;
   auto& rollbacks = before.operations.unreviewed;
@@ -194,7 +221,9 @@ status restore_job::finish() {
     done = end_service_tokens(site_->rows, ending);
   else if (done.ok() && made.incarnation.id != from_.path.author && !made.service_token.empty())
     done = add_service_token(site_->rows, made.service_token, ending);
-  return done.ok() ? site_->rows.write({&ending, 1}) : done;
+  // The shards now depend on the kind of restore, too, so no later job may keep them.
+  std::array batch{std::move(ending), empty_checkpoint()};
+  return done.ok() ? site_->rows.write(batch) : done;
 }
 
 status restore_job::write_service_token(const std::filesystem::path& data_dir) const {

@@ -22,9 +22,10 @@ struct restore_order {
 ///
 ///   choose -> load -> the caller checks that it can start -> fence and catch up -> finish
 ///
-/// No node starts in the store until the caller has written end_of_restore(), and a second job
-/// begins anew. The store gets a new incarnation, whose id is drawn at the first start, and the
-/// settings of restored_state.hpp. The job has no thread and no clock of its own.
+/// No node starts in the store until the caller has written end_of_restore(), and a second job for
+/// the same state keeps the shards that were loaded. The store gets a new incarnation, whose id is
+/// drawn at the first start, and the settings of restored_state.hpp. The job has no thread and no
+/// clock of its own.
 class restore_job {
 public:
   restore_job(backup_target& from, restore_order order, timekeeper clock = {});
@@ -40,6 +41,9 @@ public:
   /// abandons none.
   std::vector<std::string> abandoned_changes() const;
 
+  /// Returns how many of the shards load() will keep, because an earlier job has loaded them.
+  size_t loaded_shards(const row_view& rows, shard_set shards) const;
+
   /// `to` must outlive the job.
   status load(const restore_site& to);
 
@@ -48,7 +52,7 @@ public:
 
   /// Waits for a majority of the founders, fences the live incarnation, and applies what that has
   /// shipped since the choice. Other takeovers need no call: they fence when their cluster has a
-  /// leader (timelines.hpp).
+  /// leader (timelines.hpp). From the fence on, the job does not give up for the error `retry`.
   status fence_and_catch_up(const founders& who);
 
   /// Writes the node's own rows.
@@ -77,6 +81,7 @@ private:
   status check_rivals(const founders_meeting& meeting) const;
   status fence(const founders_meeting& meeting);
   status choose_final(const founders_meeting& meeting, stored_backup& out);
+  status insist(const std::function<status()>& step) const;
   status catch_up(stored_backup to);
   status read_settings(cluster_settings& out) const;
 

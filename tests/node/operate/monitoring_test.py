@@ -32,7 +32,8 @@ ONLY_OF_OTHERS = {"parley_groups_led", "parley_groups_without_leader",
                   "parley_backup_last_timestamp_seconds",
                   "parley_backup_verified_timestamp_seconds", "parley_backup_lag_seconds",
                   "parley_certificate_expires_timestamp_seconds",
-                  "parley_push_results_total", "parley_push_lanes_paused"}
+                  "parley_push_results_total", "parley_push_lanes_paused",
+                  "parley_push_lanes_throttled"}
 
 
 def fetch(url, patience=10):

@@ -54,6 +54,7 @@ recovery_world::verdict recovery_world::live() {
   for (auto& x : operators_)
     x->is_running = false;
   time.finish();
+  counts_["throttled"] = bucket.throttled;
   auto words = violation_;
   for (auto& [what, count] : counts_)
     words += " " + what + "=" + std::to_string(count);
@@ -74,6 +75,8 @@ void recovery_world::step() {
     take_over(true, false);
   if (what == 5 || what == 6)
     bucket.state = one_in(4) ? health::down : health::flaky;
+  else if (one_in(6))
+    bucket.state = health::throttling;
   else if (one_in(2))
     bucket.state = health::good;
   if (what == 7 && some != nullptr)
@@ -124,7 +127,7 @@ void recovery_world::take_over(bool has_all_keys, bool is_reliable) {
 }
 
 void recovery_world::found(takeover_attempt& attempt, size_t number, const process_ptr& founder) {
-  auto target = bucket.open(founder, attempt.keys);
+  auto target = bucket.open(founder, attempt.keys, retry_options::for_job({}));
   auto is_late = false;
   auto ask_peers = [&attempt, &is_late] {
     is_late = attempt.moment != 0;
@@ -138,6 +141,10 @@ void recovery_world::found(takeover_attempt& attempt, size_t number, const proce
   std::vector<std::string> unused;
   auto done = job.choose(unused);
   std::ranges::copy(may_be_live(), std::back_inserter(owed));
+  if (done.ok() && one_in(2))
+    load_partly(*target,
+                one_in(2) ? attempt.wish : restore_wish{.before = bucket.now() - in_us(up_to(60s))},
+                *rows, founder);
   if (done.ok())
     done = job.load(site);
   time.sleep(up_to(8s));
@@ -146,6 +153,7 @@ void recovery_world::found(takeover_attempt& attempt, size_t number, const proce
     done = job.fence_and_catch_up({attempt.name, {number}, attempt.count, ask_peers});
   if (done.ok())
     done = job.finish();
+  expect(done.code != ec::retry || !job.has_fenced(), "a founder gives up after it has fenced");
   trace("founder " + std::to_string(number) + ": " + done.text + " "
         + std::to_string(job.source().manifest.time) + " of " + std::to_string(job.source().live));
   if (!done.ok() || !founder->is_running)
@@ -177,6 +185,18 @@ void recovery_world::found(takeover_attempt& attempt, size_t number, const proce
       of(next).caught_up_with = x.is.get();
   next.start();
   ++counts_["takeovers"];
+}
+
+/// An earlier restore into the same store, which ends at some point.
+void recovery_world::load_partly(backup_target& from, const restore_wish& wish, store& rows,
+                                 const process_ptr& founder) {
+  restore_job job{from, {wish, restore_as::takeover}, bucket.clock_of(founder)};
+  auto progress = [this](uint64_t) {
+    return one_in(8) ? status{ec::stopping, "killed"} : status{};
+  };
+  restore_site site{shard_set{}.set(), rows, {}, progress};
+  if (std::vector<std::string> unused; job.choose(unused).ok())
+    (void)job.load(site);
 }
 
 /// As `parleyctl rescue` does, with all of the live deployment's data.

@@ -86,6 +86,8 @@ private:
   void step();
   void take_over(bool has_all_keys, bool is_reliable);
   void found(takeover_attempt& attempt, size_t number, const process_ptr& founder);
+  void load_partly(backup_target& from, const restore_wish& wish, store& rows,
+                   const process_ptr& founder);
   void rescue();
   void undo();
   void rotate_key();

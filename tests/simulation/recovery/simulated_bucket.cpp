@@ -1,5 +1,7 @@
 #include "tests/simulation/recovery/simulated_bucket.hpp"
 
+#include "persistence/objects/retrier.hpp"
+
 #include <utility>
 
 namespace parley::simulation {
@@ -8,22 +10,25 @@ using namespace std::chrono_literals;
 
 class simulated_bucket::client final : public object_store {
 public:
-  client(simulated_bucket& bucket, process_ptr by) : bucket_(bucket), by_(std::move(by)) {
+  client(simulated_bucket& bucket, process_ptr by, retry_options retries)
+      : bucket_(bucket), by_(std::move(by)),
+        retrier_(std::move(retries),
+                 {[&bucket] { return bucket.time_.now().count(); }, bucket.clock_of(by_).pause},
+                 [&bucket] { return bucket.dice_(); }) {
     // nop
   }
 
   status put(const std::string& name, std::string_view bytes) override {
-    return bucket_.request(by_, true,
-                           [&all = bucket_.objects, by = by_, name, copy = std::string{bytes}] {
-                             all[name] = copy;
-                             if (by)
-                               by->on_put(name);
-                           });
+    return write(name, bytes, false);
+  }
+
+  status put_marker(const std::string& name, std::string_view bytes) override {
+    return write(name, bytes, true);
   }
 
   status get(const std::string& name, std::string& out) override {
     status found;
-    auto done = bucket_.request(by_, false, [&] {
+    auto done = request(false, [&] {
       if (auto at = bucket_.objects.find(name); at != bucket_.objects.end())
         out = at->second;
       else
@@ -34,7 +39,7 @@ public:
 
   status list(const std::string& prefix, std::vector<std::string>& out) override {
     out.clear();
-    return bucket_.request(by_, false, [&] {
+    return request(false, [&] {
       for (auto at = bucket_.objects.lower_bound(prefix);
            at != bucket_.objects.end() && at->first.starts_with(prefix); ++at)
         out.push_back(at->first);
@@ -46,11 +51,10 @@ public:
   }
 
   status remove_all(std::span<const std::string> names) override {
-    return bucket_.request(
-      by_, true, [&all = bucket_.objects, copy = std::vector(names.begin(), names.end())] {
-        for (auto& name : copy)
-          all.erase(name);
-      });
+    return request(true, [&all = bucket_.objects, copy = std::vector(names.begin(), names.end())] {
+      for (auto& name : copy)
+        all.erase(name);
+    });
   }
 
   std::launch launch_policy() const override {
@@ -62,14 +66,41 @@ public:
   }
 
 private:
+  status write(const std::string& name, std::string_view bytes, bool is_marker) {
+    auto effect = [&all = bucket_.objects, by = by_, name, copy = std::string{bytes}] {
+      all[name] = copy;
+      if (by)
+        by->on_put(name);
+    };
+    return request(true, effect, name, is_marker);
+  }
+
+  /// A timeout stands for a request whose retries have failed, too.
+  status request(bool writes, const std::function<void()>& effect, const std::string& written = {},
+                 bool is_marker = false) {
+    if (!by_)
+      return bucket_.request(by_, writes, effect);
+    status answer;
+    auto done = retrier_.run([&]() -> attempt_result {
+      if (!by_->is_running || by_->is_cut_off || !bucket_.throttles(written))
+        answer = bucket_.request(by_, writes, effect);
+      else if (!is_marker || !bucket_.objects.contains(written) || bucket_.throttles({}))
+        return {{ec::retry, "503 SlowDown"}, true};
+      return {};
+    });
+    return done.ok() ? answer : done;
+  }
+
   simulated_bucket& bucket_;
   process_ptr by_;
+  retrier retrier_;
 };
 
-std::shared_ptr<backup_target> simulated_bucket::open(const process_ptr& by,
-                                                      const shared_keys& keys) {
-  return std::make_shared<backup_target>(std::make_unique<checked_objects>(
-    std::make_shared<client>(*this, by), std::string{name}, shared_keys{keys.get()}));
+std::shared_ptr<backup_target>
+simulated_bucket::open(const process_ptr& by, const shared_keys& keys, retry_options retries) {
+  return std::make_shared<backup_target>(
+    std::make_unique<checked_objects>(std::make_shared<client>(*this, by, std::move(retries)),
+                                      std::string{name}, shared_keys{keys.get()}));
 }
 
 timekeeper simulated_bucket::clock_of(const process_ptr& x) {
@@ -78,6 +109,19 @@ timekeeper simulated_bucket::clock_of(const process_ptr& x) {
             time_.sleep(time);
             return x->is_running;
           }};
+}
+
+bool simulated_bucket::throttles(const std::string& written) {
+  if (state != health::throttling)
+    return false;
+  auto now = time_.now();
+  if (now >= slow_until_ && dice_() % 256 == 0)
+    slow_until_ = now + fibers::duration{dice_() % fibers::duration{6s}.count()};
+  auto result = now < slow_until_ || (!written.empty() && now < writable_at_[written]);
+  if (!result && !written.empty())
+    writable_at_[written] = now + 1s;
+  throttled += result ? 1 : 0;
+  return result;
 }
 
 status simulated_bucket::request(const process_ptr& by, bool writes, std::function<void()> effect) {

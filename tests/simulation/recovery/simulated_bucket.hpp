@@ -29,14 +29,20 @@ public:
   /// A write that has timed out takes effect within this time, or never.
   static constexpr std::chrono::seconds late_write_within{10};
 
-  enum class health : uint8_t { good, flaky, down };
+  enum class health : uint8_t {
+    good,
+    flaky,
+    down,
+    throttling, ///< It answers in bursts with SlowDown, and takes one write a second for each name.
+  };
 
   simulated_bucket(fibers& time, std::mt19937_64& dice) : time_(time), dice_(dice) {
     // nop
   }
 
-  /// Without a process, requests take no time and never fail.
-  std::shared_ptr<backup_target> open(const process_ptr& by, const shared_keys& keys);
+  /// Without a process, requests take no time and never fail. Throttled ones are retried as in S3.
+  std::shared_ptr<backup_target> open(const process_ptr& by, const shared_keys& keys,
+                                      retry_options retries = {});
 
   timekeeper clock_of(const process_ptr& x);
 
@@ -47,15 +53,21 @@ public:
   time_us epoch = 1'800'000'000'000'000; ///< The wall clock at the start; it may leap.
   health state = health::good;
   std::map<std::string, std::string> objects;
+  size_t throttled = 0; ///< Requests that got SlowDown.
 
 private:
   class client;
+
+  /// Returns true if a request gets SlowDown now. `written` is the name that it puts, if any.
+  bool throttles(const std::string& written);
 
   /// Runs `effect` at the moment of a request.
   status request(const process_ptr& by, bool writes, std::function<void()> effect);
 
   fibers& time_;
   std::mt19937_64& dice_;
+  fibers::duration slow_until_{};
+  std::map<std::string, fibers::duration> writable_at_;
 };
 
 } // namespace parley::simulation

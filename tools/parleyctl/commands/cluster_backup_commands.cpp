@@ -3,6 +3,7 @@
 #include "persistence/backup/cluster/access_review.hpp"
 #include "persistence/backup/cluster/restore_job.hpp"
 #include "persistence/data_directory.hpp"
+#include "persistence/data_key.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "schema/id_text.hpp"
 #include "schema/json/admin.hpp"
@@ -12,8 +13,10 @@
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
+#include "tools/parleyctl/s3_retries.hpp"
 
 #include <cstdlib>
+#include <set>
 #include <thread>
 #include <utility>
 
@@ -76,8 +79,8 @@ int run_on_node(const options& how, admin::cluster_backup::verb what, const back
                                     : "is made, with " + in_bytes(made.uploaded) + " uploaded");
 }
 
-std::unique_ptr<backup_target> open_target(const backup_words& words) {
-  object_place place{target_in(words), words.s3, {}};
+std::unique_ptr<backup_target> open_target(const backup_words& words, retry_options retries = {}) {
+  object_place place{target_in(words), words.s3, {}, std::move(retries)};
   or_fail(read_key(words.backup_key, place.key));
   std::unique_ptr<backup_target> result;
   or_fail(backup_target::open(place, {}, result));
@@ -124,8 +127,22 @@ restore_progress shown_on(progress_line& line, const stored_backup& x) {
   };
 }
 
+bool has_unfinished_restore(const std::filesystem::path& dir, const std::string& data_key) {
+  rocks_options options;
+  std::unique_ptr<const row_view> rows;
+  auto is_marked = false;
+  return unlock_to_read(dir, data_key, options.cipher).ok() && open_to_read(dir, options, rows).ok()
+         && rows->get(keys::restoring(), [&is_marked](auto, auto) { return is_marked = true; }).ok()
+         && is_marked;
+}
+
+struct restore_counts {
+  std::set<file_ref> files;
+  size_t shards = 0; ///< Those that a further restore would keep, if the load has failed.
+};
+
 status restore_into(const std::filesystem::path& dir, restore_job& job, restore_as choice,
-                    const std::string& data_key, uint64_t& written_files) {
+                    const std::string& data_key, restore_counts& loaded) {
   rocks_options options;
   std::unique_ptr<store> rows;
   std::unique_ptr<file_store> files;
@@ -134,18 +151,16 @@ status restore_into(const std::filesystem::path& dir, restore_job& job, restore_
     done = open_rocks_store(dir, options, rows);
   if (done.ok())
     done = file_store::open(dir, options.reserve_bytes, options.cipher, files);
-  auto take_file = [&files, &written_files](shard_id, const file_ref& file,
-                                            const part_reader& read) {
-    if (files->has(file))
-      return status{};
-    auto written = write_to_disk(*files, file, read);
-    written_files += written.ok();
-    return written;
+  auto take_file = [&files, &loaded](shard_id, const file_ref& file, const part_reader& read) {
+    loaded.files.insert(file);
+    return files->has(file) ? status{} : write_to_disk(*files, file, read);
   };
   progress_line line{"restore"};
   if (!done.ok())
     return done;
   restore_site site{shard_set{}.set(), *rows, take_file, shown_on(line, job.source())};
+  if (auto kept = job.loaded_shards(*rows, site.shards); kept != 0)
+    warn("an earlier attempt has loaded " + std::to_string(kept) + " shards, which are kept");
   done = job.load(site);
   if (done.ok() && choice == restore_as::takeover)
     done = job.fence_and_catch_up({});
@@ -153,6 +168,7 @@ status restore_into(const std::filesystem::path& dir, restore_job& job, restore_
     done = job.finish();
   if (done.ok())
     done = job.write_service_token(dir);
+  loaded.shards = job.loaded_shards(*rows, site.shards);
   auto ending = end_of_restore();
   return done.ok() ? rows->write({&ending, 1}) : done;
 }
@@ -258,7 +274,7 @@ int verify_cluster_backup(const options& how, const backup_words& words) {
                              + " needs a TARGET: a node verifies the newest backup");
   if (words.directory.empty())
     return run_on_node(how, admin::cluster_backup::verb::verify, words);
-  auto target = open_target(words);
+  auto target = open_target(words, retries_with_warnings());
   auto wish = wish_in(words);
   stored_backup backup;
   auto scratch = (words.scratch.empty() ? "/var/tmp" : words.scratch) + "/parley-verify-XXXXXX";
@@ -285,23 +301,28 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
   ::umask(077); // A node's data is nobody else's.
   std::string data_key;
   or_fail(read_key(words.data_key, data_key));
-  auto target = open_target(words);
+  auto target = open_target(words, retries_with_warnings());
   std::vector<std::string> skipped;
   restore_job job{*target, {wish_in(words), words.choice}};
   or_fail(job.choose(skipped));
   for (auto& why : skipped)
     warn(why + ", so an earlier backup is restored");
-  if (auto there = contents_of(words.to); !there.empty())
+  auto there = contents_of(words.to);
+  if (!there.empty() && !has_unfinished_restore(words.to, data_key))
     return fail(failed, words.to + " is not empty (" + there.front().filename().string()
                           + "); give an empty directory");
   if (auto why = job.warning_of_loss(); !why.empty())
     warn(why);
   std::ranges::for_each(job.abandoned_changes(), warn);
-  uint64_t files = 0;
-  if (auto restored = restore_into(words.to, job, words.choice, data_key, files); !restored.ok()) {
+  restore_counts loaded;
+  if (auto restored = restore_into(words.to, job, words.choice, data_key, loaded); !restored.ok()) {
     std::error_code ignored;
-    for (auto& x : contents_of(words.to))
-      std::filesystem::remove_all(x, ignored);
+    if (loaded.shards != 0 && !is_damage_in_backup(restored))
+      restored.text += "; " + words.to + " keeps " + std::to_string(loaded.shards)
+                       + " loaded shards, so repeat the command to continue";
+    else if (there.empty())
+      for (auto& x : contents_of(words.to))
+        std::filesystem::remove_all(x, ignored);
     return fail(failed,
                 restored.text
                   + (job.has_fenced() ? "; the old deployment is fenced, so restore again" : ""));
@@ -311,7 +332,7 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
   if (words.choice == restore_as::takeover)
     warn("the old deployment is fenced in " + target_in(words) + ", so start the new one now");
   auto summary = summary_of(job.source().manifest, target_in(words));
-  summary.files = files; // The manifest lacks those that were shipped after its backup.
+  summary.files = loaded.files.size(); // The manifest lacks those that were shipped later.
   return show_backup(how, summary, "is restored into " + words.to);
 }
 

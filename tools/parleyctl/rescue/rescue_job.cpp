@@ -12,6 +12,7 @@
 #include "tools/parleyctl/rescue/gathering.hpp"
 #include "tools/parleyctl/rescue/mending.hpp"
 #include "tools/parleyctl/rescue/rescued_backup.hpp"
+#include "tools/parleyctl/s3_retries.hpp"
 
 #include <sys/stat.h>
 
@@ -31,7 +32,8 @@ std::string key_in(const std::string& file) {
 object_place place_of(const std::string& name, const std::string& key_file, const s3_options& s3) {
   shared_keys opening;
   must(read_private_keys(key_file, opening));
-  return {is_s3(name) ? name : fs::absolute(name).lexically_normal().string(), s3, opening};
+  return {is_s3(name) ? name : fs::absolute(name).lexically_normal().string(), s3, opening,
+          retries_with_warnings()};
 }
 
 void check_destination(const rescue_words& words) {

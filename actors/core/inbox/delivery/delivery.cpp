@@ -1,8 +1,8 @@
 #include "actors/core/inbox/delivery/delivery.hpp"
 
-#include "actors/core/net/backoff.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "schema/assertion.hpp"
+#include "schema/backoff.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"

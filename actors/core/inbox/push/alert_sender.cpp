@@ -3,15 +3,14 @@
 #include "actors/core/inbox/push/push_content.hpp"
 #include "actors/core/inbox/push/quiet_hours.hpp"
 #include "actors/core/inbox/push/token_check.hpp"
-#include "actors/core/net/backoff.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/client/content.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
-#include "schema/limits/delivery.hpp"
 #include "schema/limits/push.hpp"
+#include "schema/retry.hpp"
 
 #include <algorithm>
 #include <array>
@@ -238,10 +237,11 @@ void alert_sender::end(const attempt& x, const push_result& result) {
   auto again = course.again;
   auto apple_failed = x.to_apns && result.retry_after == limits::apns_retry_after;
   if (result.outcome == push_outcome::later) {
-    auto wait = result.retry_after.count() > 0 && !apple_failed
-                  ? std::min<std::chrono::microseconds>(result.retry_after, limits::push_life)
-                  : backoff(limits::push_retry_after, course.failures, limits::push_retry_max,
-                            limits::resend_jitter, random_number());
+    auto wait =
+      result.retry_after.count() > 0 && !apple_failed
+        ? retry_pause({}, result.retry_after, random_number())
+        : retry_pause(doubled(limits::push_retry_after, course.failures, limits::push_retry_max),
+                      {}, random_number());
     course = {static_cast<uint8_t>(std::min(course.failures + 1, alert_book::waits_alone - 1)),
               state_.now.trusted() + wait.count()};
   } else {
@@ -263,7 +263,7 @@ void alert_sender::end(const attempt& x, const push_result& result) {
     now->lacking.erase(lack);
   else if (apple_failed && !again)
     *lack = {x.device, lack->need, alert_book::waits_alone,
-             state_.now.trusted() + std::chrono::microseconds{result.retry_after}.count()};
+             state_.now.trusted() + retry_pause({}, result.retry_after, random_number()).count()};
   else
     *lack = {x.device,
              result.outcome == push_outcome::sent ? again.value_or(lack->need) : lack->need,

@@ -1,8 +1,8 @@
 #include "actors/core/room/members/inbox_checks.hpp"
 
 #include "actors/core/access/forbidden.hpp"
-#include "actors/core/net/backoff.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
+#include "schema/backoff.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"

@@ -186,7 +186,8 @@ BOOST_AUTO_TEST_CASE(a_device_that_fails_waits_on_disk_twice_as_long_each_time) 
   }
   BOOST_TEST(slept >= 6u);
   answer(push_outcome::later, 900s);
-  BOOST_TEST((wait_for_job() == 900s));
+  auto waited = wait_for_job();
+  BOOST_TEST((waited >= 900s && waited <= 1080s));
   BOOST_TEST(answer().sounds);
   BOOST_TEST(inbox->timer() == 0);
 }
@@ -222,11 +223,21 @@ BOOST_AUTO_TEST_CASE(after_a_failure_of_apple_only_that_notification_waits_15_mi
   other = bob_writes_in(1);
   BOOST_TEST((answer().conversation == other));
   wait_for_job();
-  BOOST_TEST((now.steady == failed_at + limits::apns_retry_after));
+  BOOST_TEST((now.steady >= failed_at + 15min && now.steady <= failed_at + 18min));
   BOOST_TEST((answer(push_outcome::later, limits::apns_retry_after).conversation == club));
   bob_writes("dinner?");
   BOOST_TEST((wait_for_job() <= 2 * limits::push_retry_after));
   BOOST_TEST(answer().seq == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(retries_spread_out_behind_retry_after) {
+  bob_writes("lunch?");
+  std::set<std::chrono::microseconds> waits;
+  for (int i = 0; i < 10; ++i) {
+    answer(push_outcome::later, 60s);
+    waits.insert(wait_for_job());
+  }
+  BOOST_TEST((*waits.begin() >= 60s && *waits.rbegin() <= 72s && waits.size() > 1));
 }
 
 BOOST_AUTO_TEST_CASE(fcm_gets_twenty_notifications_and_then_each_other_one_after_three_minutes) {

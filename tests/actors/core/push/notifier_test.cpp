@@ -63,9 +63,31 @@ struct lanes {
     return give(x);
   }
 
+  uint64_t give_in(conversation_id conversation) {
+    auto x = job_for("ios");
+    x.conversation = conversation;
+    return give(x);
+  }
+
+  /// Each is of another conversation.
   void give_many(size_t count) {
     for (size_t i = 0; i < count; ++i)
-      give("ios");
+      give_in({9, given.size()});
+  }
+
+  void announce(size_t members) {
+    for (size_t i = 0; i < members; ++i)
+      give_in({8, 8});
+  }
+
+  /// Answers each open request, also those that leave meanwhile.
+  void answer_all(uint16_t status) {
+    while (answered < requests.size())
+      answer(answered++, status);
+  }
+
+  size_t count_news(push_news::verb what) const {
+    return static_cast<size_t>(std::ranges::count(news, what, &push_news::what));
   }
 
   void answer(size_t request, uint16_t status, std::string body = {}) {
@@ -119,6 +141,7 @@ struct lanes {
   core::notifier core;
   std::vector<std::chrono::microseconds> given;
   std::vector<push_request> requests;
+  size_t answered = 0; ///< By answer_all().
   std::vector<push_news> news;
   std::map<uint64_t, push_result> results;
 };
@@ -178,6 +201,68 @@ BOOST_FIXTURE_TEST_CASE(a_job_waits_5_seconds_to_leave_and_10_for_its_answer, la
   BOOST_TEST(ended(0, later));
   BOOST_TEST(paused("ios") == 0);
   BOOST_TEST(core.figures().waiting == 0);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_announcement_leaves_requests_free_and_ranks_last, lanes) {
+  announce(2000);
+  BOOST_TEST(requests.size() == 400u);
+  give_many(100);
+  BOOST_TEST(requests.size() == 500u);
+  auto direct = give_in({7, 7});
+  answer(0, 200);
+  answer_last(200);
+  BOOST_TEST(ended(direct, sent));
+  announce(limits::push_lane_queue);
+  give_many(2);
+  BOOST_TEST(!results.contains(given.size() - 1));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_slow_provider_has_a_backlog_and_a_failed_one_has_none, lanes) {
+  announce(400);
+  BOOST_TEST(!core.has_backlog(now.steady));
+  for (size_t second = 0; second < 8; ++second) {
+    announce(200);
+    pass(1s);
+    answer(second, 200);
+    BOOST_TEST(core.has_backlog(now.steady));
+  }
+  pass(4s);
+  announce(2000);
+  pass(1s);
+  BOOST_TEST(!core.has_backlog(now.steady));
+}
+
+BOOST_FIXTURE_TEST_CASE(an_exhausted_quota_slows_a_lane_to_one_request_a_second, lanes) {
+  give_many(2000);
+  answer_all(429);
+  BOOST_TEST(requests.size() <= 500u);
+  auto before = requests.size();
+  for (int second = 0; second < 30; ++second) {
+    give_many(100);
+    pass(1s);
+    answer_all(429);
+  }
+  BOOST_TEST(requests.size() == before + 30);
+  BOOST_TEST(count_news(push_news::verb::throttled) == 1u);
+  BOOST_TEST(core.figures().apps.at("ios").throttled_lanes == 1u);
+  give_many(2000);
+  pass(1s);
+  answer_all(200);
+  BOOST_TEST(core.figures().waiting == 0u);
+  pass(1min);
+  give_many(1);
+  answer_all(200);
+  BOOST_TEST(count_news(push_news::verb::unthrottled) == 1u);
+  BOOST_TEST(core.figures().apps.at("ios").throttled_lanes == 0u);
+}
+
+BOOST_FIXTURE_TEST_CASE(some_throttled_devices_do_not_slow_a_lane, lanes) {
+  for (int i = 0; i < 2000; ++i) {
+    give_many(1);
+    answer_all(i % 4 == 0 ? 429 : 200);
+  }
+  BOOST_TEST(requests.size() == 2000u);
+  BOOST_TEST(news.empty());
 }
 
 BOOST_FIXTURE_TEST_CASE(a_full_or_paused_lane_delays_no_other, lanes) {
@@ -394,7 +479,7 @@ BOOST_FIXTURE_TEST_CASE(each_job_has_one_result_whatever_happens, lanes) {
   BOOST_TEST(results.size() == given.size());
   BOOST_TEST((core.next_deadline() == never));
   for (auto& [name, x] : core.figures().apps)
-    BOOST_TEST(x.paused_lanes == 0);
+    BOOST_TEST(x.paused_lanes + x.throttled_lanes == 0);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -175,4 +175,17 @@ BOOST_AUTO_TEST_CASE(every_member_gets_the_last_note_despite_losses_and_crashes)
   }
 }
 
+BOOST_FIXTURE_TEST_CASE(a_pass_waits_while_pushes_have_a_backlog, fixture) {
+  add_members(school, 1000);
+  announce(school, 7);
+  run_for(100ms);
+  auto before = notified_of(7);
+  relay->follow_pushes(true);
+  run_for(1min);
+  BOOST_TEST((before > 0 && before < 1000 && notified_of(7) == before));
+  relay->follow_pushes(false);
+  run_for(1s);
+  BOOST_TEST(notified_of(7) == 1000);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

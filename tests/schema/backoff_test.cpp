@@ -1,4 +1,4 @@
-#include "actors/core/net/backoff.hpp"
+#include "schema/backoff.hpp"
 
 #include <boost/test/unit_test.hpp>
 
