@@ -8,6 +8,9 @@ namespace parley::core {
 
 namespace {
 
+/// So many subscribers of a conversation are searched linearly, so small ones need no index.
+constexpr size_t unindexed_subscribers = 16;
+
 std::shared_ptr<const std::vector<user_id>> blocked_by(const record::member& x) {
   if (x.blocks.empty())
     return nullptr;
@@ -31,28 +34,47 @@ notes_found sort_out(const resting_rooms& asked, const std::vector<row>& notes) 
 
 } // namespace
 
+size_t subscriptions::place_of(conversation_id conversation, const subscribers& known,
+                               user_id user) const {
+  for (size_t i = 0; i < std::min(known.size(), unindexed_subscribers); ++i)
+    if (known[i].user == user)
+      return i;
+  auto at =
+    known.size() > unindexed_subscribers ? places_.find({conversation, user}) : places_.end();
+  return at == places_.end() ? known.size() : at->second;
+}
+
 bool subscriptions::add(conversation_id conversation, const subscribe& x) {
   auto& known = subscribers_[conversation];
-  auto at =
-    std::find_if(known.begin(), known.end(), [&x](const subscribe& y) { return y.user == x.user; });
-  if (at == known.end())
-    at = known.insert(at, x);
-  else if (x.epoch < at->epoch)
+  auto place = place_of(conversation, known, x.user);
+  if (place == known.size()) {
+    known.push_back(x);
+    if (place >= unindexed_subscribers)
+      places_[{conversation, x.user}] = place;
+  } else if (x.epoch < known[place].epoch) {
     return false;
-  *at = x;
+  }
+  known[place] = x;
   return true;
 }
 
+/// The last subscriber takes the free place.
 bool subscriptions::remove(conversation_id conversation, const unsubscribe& x) {
   auto at = subscribers_.find(conversation);
   if (at == subscribers_.end())
     return false;
   auto& known = at.value();
-  auto own =
-    std::find_if(known.begin(), known.end(), [&x](const subscribe& y) { return y.user == x.user; });
-  if (own == known.end() || own->epoch > x.epoch)
+  auto place = place_of(conversation, known, x.user);
+  if (place == known.size() || known[place].epoch > x.epoch)
     return false;
-  known.erase(own);
+  if (place >= unindexed_subscribers) {
+    places_[{conversation, known.back().user}] = place;
+    places_.erase({conversation, x.user});
+  } else if (known.size() > unindexed_subscribers) {
+    places_.erase({conversation, known.back().user});
+  }
+  known[place] = known.back();
+  known.pop_back();
   if (known.empty())
     subscribers_.erase(conversation); // By iterator, the map would search for the next entry.
   return true;
@@ -60,6 +82,7 @@ bool subscriptions::remove(conversation_id conversation, const unsubscribe& x) {
 
 void subscriptions::clear() {
   subscribers_.clear();
+  places_.clear();
   asked_.clear();
   asked_for_notes_.clear();
 }

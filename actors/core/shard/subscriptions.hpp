@@ -5,8 +5,10 @@
 #include <boost/container/small_vector.hpp>
 #include <tsl/robin_map.h>
 
+#include <map>
 #include <span>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace parley::core {
@@ -29,7 +31,7 @@ public:
     return subscribers_.size();
   }
 
-  /// What the room of `conversation` is told when it wakes.
+  /// What the room of `conversation` is told when it wakes, in no order.
   std::span<const subscribe> of(conversation_id conversation) const;
 
   /// Asks history how far the conversations go. Empty when there is nothing to ask.
@@ -46,8 +48,14 @@ public:
   void answered(const rows& found, actions& out);
 
 private:
+  using subscribers = boost::container::small_vector<subscribe, 1>;
+
+  /// Returns the size of `known` if the user is not among them.
+  size_t place_of(conversation_id conversation, const subscribers& known, user_id user) const;
+
   // It is flat, because a login enters all conversations of its user.
-  tsl::robin_map<conversation_id, boost::container::small_vector<subscribe, 1>> subscribers_;
+  tsl::robin_map<conversation_id, subscribers> subscribers_;
+  std::map<std::pair<conversation_id, user_id>, size_t> places_; ///< Except for the first few.
   std::unordered_map<uint64_t, resting_rooms> asked_for_notes_;
   std::unordered_map<uint64_t, std::vector<question>> asked_;
   uint64_t tokens_ = 0;

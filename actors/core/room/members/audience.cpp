@@ -13,7 +13,11 @@ void audience::add(user_id user) {
 }
 
 bool audience::remove(user_id user) {
-  return std::erase(users_, user) != 0;
+  auto at = std::lower_bound(users_.begin(), users_.end(), user);
+  if (at == users_.end() || *at != user)
+    return false;
+  users_.erase(at);
+  return true;
 }
 
 void audience::add_resting(user_id user) {

@@ -4,6 +4,10 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <algorithm>
+#include <random>
+#include <set>
+
 BOOST_AUTO_TEST_SUITE(subscriptions_test)
 
 using namespace parley;
@@ -61,6 +65,24 @@ BOOST_AUTO_TEST_CASE(the_newest_stay_is_what_a_room_that_wakes_is_told) {
   BOOST_TEST(known.add(room, {ada, 7, 20}));
   BOOST_REQUIRE(known.of(room).size() == 1u);
   BOOST_TEST(known.of(room).front().joined == 20u);
+}
+
+BOOST_AUTO_TEST_CASE(a_large_room_has_each_subscriber_once_in_any_order_of_changes) {
+  std::set<user_id> expected;
+  std::minstd_rand dice{1};
+  for (auto i = 0; i < 5000; ++i) {
+    user_id user{1, dice() % 40};
+    if (dice() % 2 == 0) {
+      BOOST_REQUIRE(known.add(room, {user, 7}));
+      expected.insert(user);
+    } else {
+      BOOST_REQUIRE(known.remove(room, {user, 7}) == (expected.erase(user) != 0));
+    }
+    std::multiset<user_id> found;
+    for (auto& x : known.of(room))
+      found.insert(x.user);
+    BOOST_REQUIRE(std::ranges::equal(found, expected));
+  }
 }
 
 BOOST_AUTO_TEST_CASE(who_does_not_know_of_the_newest_stay_is_told_nothing_before) {
