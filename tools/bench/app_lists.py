@@ -1,9 +1,11 @@
 """Compares a user with a long conversation list with one who has 50 conversations.
 
 Each has ten large rooms. The other conversations are half direct chats and half small rooms.
+The direct chats are unread, and the user's phone has a push token.
 """
 import asyncio
 import json
+import secrets
 import statistics
 import time
 from collections.abc import Callable
@@ -12,7 +14,7 @@ from app_loads import (PAGE_MESSAGES, PAGE_ROWS, Figures, Size, add_users, logge
                        wait_until_idle, write_to_each)
 from nodes import Node
 from paired import Side
-from push import for_each
+from push import Provider, for_each
 
 LARGE_ROOMS = 10
 LARGE_ROOM = 70  # Members.
@@ -47,6 +49,7 @@ def long_list(side: Side, size: Size) -> Figures:
             async with logged_in(node, {name: tokens[name]}) as (app,):
                 page = await app.ask("conversations", {"limit": PAGE_ROWS})
                 assert page["total"] == counts[name]
+                assert page["badge"] >= counts[name] // 2 - LARGE_ROOMS
                 await app.ask("history", {"conversation": page["conversations"][0]["conversation"],
                                           "back": True, "limit": PAGE_MESSAGES})
                 app.transport.abort()  # The closing handshake takes a second.
@@ -73,12 +76,19 @@ def long_list(side: Side, size: Size) -> Figures:
 
     node = side.add_node()
     node.start()
+    provider = Provider(node.directory)
+    node.ctl("push", "add", "ios", "--apns", f"{provider.place}/tls.key", "--key-id", "K",
+             "--team", "T", "--topic", "org.example.chat",
+             "--url", f"https://127.0.0.1:{provider.port}")
     counts = dict(zip(add_users(node, 2), (PAGE_ROWS, size.long_list)))
     peers = list(add_users(node, size.long_list // 2, "p").items())
     for user, count in counts.items():
         fill_list(node, user, count, peers)
     wait_until_idle(side)
     tokens = add_users(node, 2)  # New devices, which lack no message.
+    for_each(node, list(counts), lambda ask, x: ask(
+        "PUT", "me/push", {"app": "ios", "token": secrets.token_hex(32)}, f"{x}~{tokens[x]}"))
+    wait_until_idle(side)
     for user in counts:
         asyncio.run(memory(user))
     wait_until_idle(side)

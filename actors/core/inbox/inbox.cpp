@@ -33,7 +33,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
       presence_(state_, io_), heads_(state_, [this](conversation_id x) { head_known(x); }),
       cursors_(state_, io_, sessions_, pushes_), receipts_(state_, presence_),
       delivery_(state_, io_, presence_, heads_, cursors_, receipts_),
-      store_(state_, io_, heads_, [this] { list_loaded(); }),
+      store_(state_, io_, heads_, pushes_, [this] { list_loaded(); }),
       probe_(state_, io_, [this](shard_mask x) { shards_returned(x); }),
       index_(state_, io_, store_), counter_(state_, io_, presence_),
       rests_(state_, io_, heads_, store_, index_, counter_, cursors_, receipts_, presence_,
@@ -178,7 +178,7 @@ void inbox::go_on() {
   pushes_.go_on();
   index_.go_on();
   rests_.go_on();
-  if (state_.list.looked_up.size() > limits::resting_list && store_.may_write() && pushes_.idle())
+  if (state_.list.looked_up.size() > limits::resting_list && store_.may_write())
     state_.list.looked_up.clear();
 }
 

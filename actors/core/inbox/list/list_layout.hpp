@@ -26,6 +26,7 @@ inline constexpr uint8_t groups = 8;
 inline constexpr uint32_t active = 16;  ///< Conversations that were written after their last rest.
 inline constexpr uint32_t rested = 17;  ///< Ordered by the number of the rest.
 inline constexpr uint32_t changed = 18; ///< Ordered by the version of the list.
+inline constexpr uint32_t alerts = 21;  ///< The totals of notifications (alert_summary.hpp).
 
 /// The view of guest rooms or of past conversations, oldest first.
 constexpr uint32_t by_age(record::list_place x) noexcept {

@@ -2,6 +2,7 @@
 
 #include "actors/core/inbox/delivery/delivery_rule.hpp"
 #include "actors/core/inbox/list/list_layout.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
 #include "schema/identity.hpp"
 
 #include <algorithm>
@@ -114,7 +115,7 @@ void list_store::activate(ids which, continuation then) {
   });
 }
 
-/// Reads each mailbox with the cursors of the devices that are online.
+/// Reads each mailbox with the cursors of the devices that are online, and with its notification.
 void list_store::load_entries(ids which, const lack_check& check, const continuation& then) {
   ids batch;
   std::vector<query> queries;
@@ -130,13 +131,18 @@ void list_store::load_entries(ids which, const lack_check& check, const continua
   }
   if (batch.empty() || !state_.list.indexed)
     return then();
+  if (pushes_.reads_with_list())
+    for (auto id : batch)
+      queries.push_back(query::of_row(keys::alerted(state_.id, id)));
   auto take = [this, batch, devices, rest = std::move(which), check,
                then](const rows& found) mutable {
+    auto each = 1 + devices.size();
+    for (auto& alert : std::span{found.results}.subspan(batch.size() * each))
+      pushes_.take_rows(alert);
     if (devices != state_.devices_online()) {
       rest.insert(rest.end(), batch.begin(), batch.end());
       batch.clear();
     }
-    auto each = 1 + devices.size();
     for (size_t i = 0; i < batch.size(); ++i) {
       if (!state_.list.is_active(batch[i]))
         take_entry(batch[i], std::span{found.results}.subspan(i * each, each), check);

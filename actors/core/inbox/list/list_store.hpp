@@ -12,6 +12,8 @@
 
 namespace parley::core {
 
+class pushes;
+
 /// Reads a user's list from disk, and activates resting conversations when they are needed
 /// (docs/decisions/0099-the-list-on-disk.md).
 ///
@@ -23,8 +25,9 @@ public:
   using ids = std::vector<conversation_id>;
 
   /// `loaded` follows whenever no activation is under way any more.
-  list_store(inbox_state& state, inbox_io& io, conversation_heads& heads, continuation loaded)
-      : state_(state), io_(io), heads_(heads), loaded_(std::move(loaded)) {
+  list_store(inbox_state& state, inbox_io& io, conversation_heads& heads, pushes& push,
+             continuation loaded)
+      : state_(state), io_(io), heads_(heads), pushes_(push), loaded_(std::move(loaded)) {
     // nop
   }
 
@@ -101,6 +104,7 @@ private:
   inbox_state& state_;
   inbox_io& io_;
   conversation_heads& heads_;
+  pushes& pushes_;
   continuation loaded_;
   uint32_t writes_ = 0; ///< Changes of the index that are not durable yet.
   uint32_t waiting_reads_ = 0;

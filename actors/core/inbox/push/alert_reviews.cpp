@@ -1,5 +1,6 @@
 #include "actors/core/inbox/push/alert_reviews.hpp"
 
+#include "actors/core/inbox/list/list_needs.hpp"
 #include "actors/core/inbox/push/push_content.hpp"
 #include "schema/limits/engine.hpp"
 #include "schema/limits/push.hpp"
@@ -32,6 +33,12 @@ void alert_reviews::expect(conversation_id id) {
   book_.write(id);
 }
 
+void alert_reviews::expect_all() {
+  for (auto& [id, is_outdated] : running_)
+    is_outdated = true;
+  book_.review_all();
+}
+
 void alert_reviews::go_on() {
   auto has_place = [this] { return running_.size() < limits::reviews_at_once; };
   for (auto at = waiting_.begin(); at != waiting_.end() && has_place();)
@@ -41,13 +48,24 @@ void alert_reviews::go_on() {
       start(at->first, at->second);
       at = waiting_.erase(at);
     }
-  for (auto at = book_.pending().begin(); at != book_.pending().end() && has_place(); ++at)
-    if (auto due = book_.find(*at)->review_at;
-        due != 0 && due <= state_.now.trusted() && !running_.contains(*at))
-      start(*at, {});
+  for (auto& [due, id] : book_.schedule().reviews()) {
+    if (due > state_.now.trusted() || !has_place())
+      break;
+    if (!running_.contains(id))
+      start(id, {});
+  }
 }
 
 void alert_reviews::start(conversation_id id, const cause& why) {
+  running_[id] = false;
+  list_needs missing{state_, true};
+  missing.add_entry(id);
+  if (missing.empty() || !state_.list.indexed)
+    return read(id, why);
+  store_.activate(std::move(missing.entries), [this, id, why] { read(id, why); });
+}
+
+void alert_reviews::read(conversation_id id, const cause& why) {
   running_[id] = false;
   auto known = book_.find(id);
   io_.load_elsewhere(

@@ -14,9 +14,10 @@ namespace parley::core {
 /// woken.
 class alert_reviews {
 public:
-  alert_reviews(inbox_state& state, inbox_io& io, presence& people, cursor_writer& cursors,
-                alert_book& book, const push_tokens& tokens)
-      : state_(state), io_(io), people_(people), cursors_(cursors), book_(book), tokens_(tokens) {
+  alert_reviews(inbox_state& state, inbox_io& io, list_store& store, presence& people,
+                cursor_writer& cursors, alert_book& book, const push_tokens& tokens)
+      : state_(state), io_(io), store_(store), people_(people), cursors_(cursors), book_(book),
+        tokens_(tokens) {
     // nop
   }
 
@@ -25,7 +26,11 @@ public:
   /// Notes on disk that a conversation needs a review, if anything of it is shown or counted.
   void expect(conversation_id id);
 
-  /// Starts the reviews that are due, up to limits::reviews_at_once.
+  /// The same for all conversations.
+  void expect_all();
+
+  /// Starts the reviews that are due, up to limits::reviews_at_once, and activates their
+  /// conversations.
   void go_on();
 
   /// Tells an operator whether the last record of a conversation notifies, or why not.
@@ -33,12 +38,6 @@ public:
 
   bool has(conversation_id id) const {
     return waiting_.contains(id) || running_.contains(id);
-  }
-
-  template <class F>
-  void for_each_waiting(F f) const {
-    for (auto& x : waiting_)
-      f(x.first);
   }
 
   bool idle() const noexcept {
@@ -54,12 +53,14 @@ private:
   };
 
   void start(conversation_id id, const cause& why);
+  void read(conversation_id id, const cause& why);
   void finish(conversation_id id, cause why, const rows& found);
   void postpone(conversation_id id);
   void confirm(conversation_id id, const std::vector<uint64_t>& versions);
 
   inbox_state& state_;
   inbox_io& io_;
+  list_store& store_;
   presence& people_;
   cursor_writer& cursors_;
   alert_book& book_;

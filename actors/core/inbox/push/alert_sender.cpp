@@ -43,8 +43,9 @@ time_us expiry_of(push_kind kind, time_us since) {
 
 } // namespace
 
-alert_sender::alert_sender(inbox_state& state, inbox_io& io, alert_book& book, push_tokens& tokens)
-    : state_(state), io_(io), book_(book), tokens_(tokens), jobs_(random_number()),
+alert_sender::alert_sender(inbox_state& state, inbox_io& io, list_store& store, alert_book& book,
+                           push_tokens& tokens)
+    : state_(state), io_(io), store_(store), book_(book), tokens_(tokens), jobs_(random_number()),
       pace_(push_rate) {
   // nop
 }
@@ -60,48 +61,58 @@ void alert_sender::forget_rates() {
   tokens_.reset_collapsible();
 }
 
-/// Each device gets a ring first, then what needs a sound, and of equals the oldest.
+/// A review that is due may change the badge, which lists already show without the old share.
 void alert_sender::go_on() {
   pace_.forget_rested(state_.now.steady);
-  using rank = std::tuple<bool, record::need, time_us>;
-  std::map<device_id, std::tuple<rank, conversation_id, record::lack>> next;
-  for (auto id : book_.pending()) {
-    auto& x = *book_.find(id);
-    if ((x.uncounted || x.review_at != 0) && x.review_at <= state_.now.trusted())
-      return; // The review may change the badge, which lists already show without the old share.
-    for (auto& lack : x.lacking) {
-      if (book_.course_of(lack.device).sending || book_.due(x, lack) > state_.now.trusted()
-          || !pace_.allows(lack.device, state_.now.steady))
-        continue;
-      rank own{kind_of_push(x, lack.need) == push_kind::ring, lack.need, -x.changed};
-      if (auto [at, fresh] = next.try_emplace(lack.device, own, id, lack);
-          !fresh && std::get<rank>(at->second) < own)
-        at->second = {own, id, lack};
-    }
-  }
-  for (auto& [device, x] : next)
-    begin(std::get<conversation_id>(x), std::get<record::lack>(x));
+  auto& schedule = book_.schedule();
+  auto now = state_.now.trusted();
+  if (!schedule.reviews().empty() && schedule.reviews().begin()->first <= now)
+    return;
+  auto is_free = [this](device_id x) {
+    return !book_.course_of(x).sending && pace_.allows(x, state_.now.steady);
+  };
+  for (auto& next : schedule.due(now, is_free))
+    begin(next);
 }
 
 // -- one attempt ------------------------------------------------------------------------------
 
-void alert_sender::begin(conversation_id id, const record::lack& of) {
+const record::mailbox& alert_sender::box_of(const attempt& x) {
+  return x.resting && !state_.list.is_active(x.conversation) ? *x.resting
+                                                             : state_.list.at(x.conversation).box;
+}
+
+void alert_sender::begin(const alert_schedule::notification& next) {
+  auto id = next.conversation;
   auto& now = *book_.find(id);
-  book_.course_of(of.device).sending = id;
+  book_.course_of(next.queue.device).sending = id;
   attempt x{id,
-            of.device,
-            {.kind = kind_of_push(now, of.need),
+            next.queue.device,
+            {.kind = next.queue.kind,
              .conversation = id,
-             .seq = now.shown,
-             .sounds = of.need == record::need::sound,
+             .seq = next.queue.kind == push_kind::withdrawal ? now.highest : now.shown,
+             .sounds = next.queue.need == record::need::sound,
              .since = now.changed}};
-  if (x.job.kind == push_kind::withdrawal) // A row of an older release may lack `highest`.
-    x.job.seq = now.highest != 0 ? now.highest : state_.list.at(id).box.read_seq;
+  if (!state_.list.indexed || state_.list.is_active(id))
+    return read_shown(std::move(x));
+  store_.read({query::of_row(keys::mailbox(state_.id, id))}, [this, x](const rows& found) mutable {
+    for (auto& row : found.results[0])
+      if (auto box = record::decode<record::mailbox>(row.value.bytes()))
+        x.resting = std::make_shared<const record::mailbox>(*std::move(box));
+    read_shown(std::move(x));
+  });
+}
+
+void alert_sender::read_shown(attempt x) {
+  auto id = x.conversation;
+  auto seq = x.job.seq;
+  if (x.job.kind == push_kind::withdrawal && seq == 0) // A row of an older release lacks `highest`.
+    x.job.seq = box_of(x).read_seq;
   if (x.job.kind == push_kind::withdrawal || x.job.kind == push_kind::badge
       || tokens_.token_for(x.device, x.job.kind) == nullptr)
     return send(std::move(x), nullptr, {});
   io_.load_elsewhere(
-    {{keys::messages(id, now.shown, now.shown)}, query::of_row(keys::revised(id, now.shown))},
+    {{keys::messages(id, seq, seq)}, query::of_row(keys::revised(id, seq))},
     [this, x](const rows& found) { read_message(x, found); }, true);
 }
 
@@ -114,8 +125,7 @@ void alert_sender::read_message(attempt x, const rows& found) {
   std::vector<query> queries{query::of_row(keys::account(message->sender))};
   for (auto& row : found.results[1])
     if (auto now = record::decode<record::revised>(row.value.bytes());
-        now && !now->edits.empty()
-        && is_in_stay(state_.list.at(x.conversation).box, now->edits.back()))
+        now && !now->edits.empty() && is_in_stay(box_of(x), now->edits.back()))
       queries.push_back({keys::messages(x.conversation, now->edits.back(), now->edits.back())});
   io_.load_elsewhere(
     std::move(queries),
@@ -195,8 +205,7 @@ void alert_sender::send(attempt x, const wire::message* shown, const push_sender
     job.sounds && content != nullptr && !is_quiet(tokens_.all().quiet_hours, state_.now.trusted());
   job.others_remain = book_.shows_other_than(x.conversation);
   if (shown != nullptr)
-    put_words(job, state_.list.at(x.conversation).box, sender, content,
-              tokens_.app_named(token->app)->text);
+    put_words(job, box_of(x), sender, content, tokens_.app_named(token->app)->text);
   pace_.count(x.device, state_.now.steady);
   x.to_apns = tokens_.app_named(token->app)->provider == wire::push_provider::apns;
   auto request = std::exchange(job, {.seq = content != nullptr ? job.seq : 0});

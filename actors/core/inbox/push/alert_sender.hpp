@@ -1,20 +1,24 @@
 #pragma once
 
+#include "actors/core/inbox/list/list_store.hpp"
 #include "actors/core/inbox/push/device_pace.hpp"
 #include "actors/core/inbox/push/push_tokens.hpp"
 
 #include "actors/core/inbox/push/push_content.hpp"
 #include <functional>
 #include <map>
+#include <memory>
 
 namespace parley::core {
 
 /// Brings each device what the alert_book says that it lacks, one notification at a time. Each
 /// attempt reads the message and the sender's name anew, so no row needs a text, and erasing knows
-/// nothing of push. A device that fails waits on disk, and delays no other.
+/// nothing of push. A device that fails waits on disk, and delays no other. A resting conversation
+/// stays at rest.
 class alert_sender {
 public:
-  alert_sender(inbox_state& state, inbox_io& io, alert_book& book, push_tokens& tokens);
+  alert_sender(inbox_state& state, inbox_io& io, list_store& store, alert_book& book,
+               push_tokens& tokens);
 
   /// Starts an attempt for each device that is due.
   void go_on();
@@ -41,9 +45,12 @@ private:
     device_id device;
     push_job job;
     bool to_apns = false;
+    std::shared_ptr<const record::mailbox> resting{}; ///< If the conversation was not active.
   };
 
-  void begin(conversation_id id, const record::lack& of);
+  const record::mailbox& box_of(const attempt& x);
+  void begin(const alert_schedule::notification& next);
+  void read_shown(attempt x);
   void read_message(attempt x, const rows& found);
   void read_sender(attempt x, const frame& message, const rows& found);
   void read_mentioned(attempt x, const wire::message& shown, push_sender sender);
@@ -53,6 +60,7 @@ private:
 
   inbox_state& state_;
   inbox_io& io_;
+  list_store& store_;
   alert_book& book_;
   push_tokens& tokens_;
   uint64_t jobs_; ///< Begins at random: the result for an earlier life is none for this one.

@@ -62,7 +62,9 @@ void push_tokens::set(const waiting_request& x, record::push_device& of, record:
   auto had_tokens = any();
   if (auto& course = book_.course_of(of.id);
       token.since == 0) // The wait was that of another token.
-    course = {0, 0, course.sending, course.again};
+    course = {0, 0, course.sending, course.again, true};
+  if (std::ranges::count(of.tokens, token) == 0)
+    book_.doubt_timer();
   std::erase_if(of.tokens, [&token](auto& y) { return y.address == token.address; });
   release_if(of, [&token](auto& y) { return y.voip == token.voip; });
   token.since = std::max(now, token.since + 1);
@@ -110,6 +112,10 @@ bool push_tokens::is_valid(const record::push_device& x) const {
 }
 
 void push_tokens::follow_devices() {
+  if (effect change; !book_.is_partial() && !book_.empty() && !any()) { // It was partial before.
+    book_.clear(change);
+    io_.commit(std::move(change), [] {});
+  }
   auto is_gone = [this](const record::push_device& x) { return !is_valid(x); };
   if (std::ranges::none_of(row_.devices, is_gone)
       && (state_.is_open() || row_.quiet_hours.zone.empty()))

@@ -34,6 +34,7 @@ void push_tokens::count_collapsible(device_id device) {
 }
 
 void push_tokens::reset_collapsible() {
+  book_.doubt_timer();
   auto has_changed = false;
   for (auto& x : row_.devices)
     has_changed |= std::exchange(x.fcm_refilled_at, 0) != 0;

@@ -1,6 +1,5 @@
 #include "actors/core/inbox/push/pushes.hpp"
 
-#include "actors/core/inbox/list/list_needs.hpp"
 #include "actors/core/inbox/push/alert_reviews.hpp"
 #include "actors/core/inbox/push/alert_sender.hpp"
 #include "actors/core/inbox/push/push_content.hpp"
@@ -14,12 +13,10 @@ namespace parley::core {
 struct pushes::parts {
   explicit parts(pushes& of)
       : book(of.state_, of.io_,
-             [this](const record::alerted& x, const record::lack& lack) {
-               return tokens.allowed_from(lack.device, kind_of_push(x, lack.need));
-             }),
+             [this](device_id to, push_kind kind) { return tokens.allowed_from(to, kind); }),
         tokens(of.state_, of.io_, of.devices_, book),
-        reviews(of.state_, of.io_, of.people_, of.cursors_, book, tokens),
-        sender(of.state_, of.io_, book, tokens) {
+        reviews(of.state_, of.io_, of.store_, of.people_, of.cursors_, book, tokens),
+        sender(of.state_, of.io_, of.store_, book, tokens) {
     // nop
   }
 
@@ -46,11 +43,21 @@ pushes::parts& pushes::made() {
 void pushes::load(std::function<void()> then) {
   if (!state_.account || !state_.account->has_push)
     return then();
-  io_.load({query::of_row(keys::push_user(state_.id)), {keys::tasks(state_.id, 0, INT64_MAX)}},
-           [this, then = std::move(then)](const rows& found) {
-             made().tokens.load(found.results[0]);
-             made().book.load(found.results[1], then);
-           });
+  std::vector<query> queries{query::of_row(keys::push_user(state_.id))};
+  alert_book::add_queries(state_, queries);
+  io_.load(std::move(queries), [this, then = std::move(then)](const rows& found) {
+    made().tokens.load(found.results[0]);
+    made().book.load(std::span{found.results}.subspan(1), then);
+  });
+}
+
+bool pushes::reads_with_list() const {
+  return parts_ && parts_->book.is_partial();
+}
+
+void pushes::take_rows(const std::vector<row>& found) {
+  if (reads_with_list())
+    parts_->book.take(found);
 }
 
 // -- requests and events ----------------------------------------------------------------------
@@ -115,8 +122,8 @@ void pushes::before_return(conversation_id id) {
 }
 
 void pushes::before_change_of_all() {
-  for (auto id : parts_ ? parts_->book.ids() : std::vector<conversation_id>{})
-    expect_review(id);
+  if (parts_)
+    parts_->reviews.expect_all();
 }
 
 wire::delivery_step pushes::explain(const conversation_excerpt& seen, const wire::message& x) {
@@ -147,16 +154,13 @@ void pushes::release_tokens() {
 
 /// While the disk refuses writes, a notification that was sent would be sent again and again.
 void pushes::start_what_is_due() {
-  if (!has_entries()) {
-    is_idle_ = false;
-    look_at_ = never;
-    return;
-  }
   auto& [book, tokens, reviews, sender] = *parts_;
   if (!state_.writes_fail) {
     tokens.follow_devices();
-    reviews.go_on();
-    sender.go_on();
+    if (book.go_on(!reviews.idle())) {
+      reviews.go_on();
+      sender.go_on();
+    }
   }
   auto now = state_.now.trusted();
   auto next = book.next_time();
@@ -169,22 +173,11 @@ void pushes::start_what_is_due() {
     look_at_ = state_.now.steady + limits::push_retry_after;
 }
 
-/// Activates the conversations that are needed, and returns false until they are active.
-bool pushes::has_entries() {
-  if (is_activating_ || !state_.list.indexed)
-    return !is_activating_;
-  list_needs missing{state_, true};
-  auto add = [&missing](conversation_id id) { missing.add_entry(id); };
-  std::ranges::for_each(parts_->book.pending(), add);
-  parts_->reviews.for_each_waiting(add);
-  is_activating_ = !missing.empty();
-  if (is_activating_)
-    store_.activate(std::move(missing.entries), [this] { is_activating_ = false; });
-  return !is_activating_;
-}
-
 bool pushes::needs(conversation_id id) const {
-  return parts_ && (parts_->book.pending().contains(id) || parts_->reviews.has(id));
+  if (!parts_)
+    return false;
+  auto alert = parts_->book.find(id);
+  return (alert != nullptr && alert->review_at != 0) || parts_->reviews.has(id);
 }
 
 bool pushes::has_token() const {
@@ -193,7 +186,7 @@ bool pushes::has_token() const {
 
 /// A conversation rests only after its last review.
 uint32_t pushes::badge() const {
-  if (!parts_)
+  if (!has_token())
     return 0;
   uint64_t sum = parts_->book.badge();
   for (auto& [id, x] : state_.list)

@@ -32,6 +32,10 @@ public:
   /// Reads the user's rows, if the account says that there are any.
   void load(std::function<void()> then);
 
+  /// Returns true if a conversation that becomes active must bring its row `keys::alerted`.
+  bool reads_with_list() const;
+  void take_rows(const std::vector<row>& found);
+
   void decide(const waiting_request& x, const wire::set_push& body);
   void decide(const waiting_request& x, const wire::ask_push& body);
   void decide(const waiting_request& x, const wire::quiet_hours& body);
@@ -64,8 +68,7 @@ public:
   /// Returns the number on the app's icon, without what was read or muted since its last review.
   uint32_t badge() const;
 
-  /// Returns true if a review or a notification is pending, so that the conversation must be
-  /// active.
+  /// Returns true if a review is pending, so that the conversation must not rest.
   bool needs(conversation_id id) const;
 
   bool has_token() const;
@@ -98,12 +101,10 @@ private:
   parts& made();
   void expect_review(conversation_id id);
   void start_what_is_due();
-  bool has_entries();
 
   std::unique_ptr<parts> parts_;
   std::chrono::microseconds look_at_ = never;
   bool is_idle_ = true;
-  bool is_activating_ = false;
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;

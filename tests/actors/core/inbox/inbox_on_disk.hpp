@@ -25,6 +25,7 @@ struct inbox_on_disk {
   settings_ptr settings;
   std::unique_ptr<core::inbox> inbox;
   uint64_t lives = 0;
+  uint64_t epoch = 1;
   uint64_t numbers = 0; ///< Of requests.
   size_t rows_written = 0;
   size_t queries_made = 0;
@@ -45,7 +46,7 @@ struct inbox_on_disk {
   }
 
   void begin() {
-    inbox = std::make_unique<core::inbox>(ada, writer_id{++lives}, 1);
+    inbox = std::make_unique<core::inbox>(ada, writer_id{++lives}, epoch);
     inbox->allow_files(rules);
     inbox->rule_logins(logins);
     inbox->follow(settings);
