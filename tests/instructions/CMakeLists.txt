@@ -7,9 +7,19 @@ target_include_directories(hot_path PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(hot_path PRIVATE parley_actors parley_allocator)
 set_target_properties(hot_path PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
+# The node of the growth test. It replaces std::chrono::system_clock::now.
+add_executable(scripted_node scripted_node.cpp)
+target_include_directories(scripted_node PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(scripted_node PRIVATE parley_actors parley_allocator)
+target_link_options(scripted_node PRIVATE LINKER:--wrap=_ZNSt6chrono3_V212system_clock3nowEv)
+set_target_properties(scripted_node PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND NOT PARLEY_SANITIZE)
   parley_check(instructions LABEL instructions NEEDS hot_path TIMEOUT 1200
     COMMAND ${CMAKE_SOURCE_DIR}/tools/checks/instructions.py --program $<TARGET_FILE:hot_path>)
+  parley_check(instructions_growth LABEL instructions NEEDS scripted_node TIMEOUT 1200
+    COMMAND ${CMAKE_SOURCE_DIR}/tools/checks/instructions.py --growth sample
+      --program $<TARGET_FILE:scripted_node>)
 endif()
 
 # For large_store.py and connections.py in tools/bench. It is built only on demand.

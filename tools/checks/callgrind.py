@@ -97,13 +97,16 @@ class Profile:
         return result
 
 
+def command(program: str | pathlib.Path, out: str) -> list[str]:
+    return ["valgrind", "--quiet", "--tool=callgrind", "--instr-atstart=no", "--collect-atstart=no",
+            f"--callgrind-out-file={out}", str(program)]
+
+
 def run(program: str | pathlib.Path, workload: str, out: str) -> int:
     """What `program workload` counts as done; its profile goes to `out`. Only its
     own thread is in it, between the marks that the program sets."""
-    done = subprocess.run(
-        ["valgrind", "--quiet", "--tool=callgrind", "--instr-atstart=no", "--collect-atstart=no",
-         f"--callgrind-out-file={out}", program, workload],
-        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False)
+    done = subprocess.run([*command(program, out), workload], capture_output=True, text=True,
+                          check=False)
     if done.returncode != 0:
         raise RuntimeError(f"{workload}: {done.stderr.strip()}")
     return int(done.stdout)

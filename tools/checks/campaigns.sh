@@ -5,7 +5,7 @@
 #
 #   FIRST=20261220 tools/checks/campaigns.sh     the seeds of that day
 #   tools/checks/campaigns.sh fuzzers            one group; also nodes, clusters, processes, sdks,
-#                                                firefox, delays, operating, mls, zones
+#                                                firefox, delays, operating, mls, zones, growth
 #   sudo tools/checks/campaigns.sh release       the packages; it runs only when it is named
 #   sudo tools/checks/campaigns.sh containers    the Dockerfile, and ./run in a container; likewise
 #   sudo tools/checks/campaigns.sh arm64         the cross build, under emulation; likewise
@@ -168,10 +168,11 @@ if [ $# -gt 0 ] && [ -z "${PARLEY_LOGS-}" ]; then
 fi
 case ${1-} in
   nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls | zones) "$1" ;;
+  growth) tools/checks/instructions.py --growth long ;;
   operating) tools/checks/operating.sh ;;
   containers | arm64) "tests/packaging/$1.sh" ;;
   release) packaging/release.sh ;;
-  '') echo clusters processes nodes sdks firefox delays fuzzers operating mls zones |
+  '') echo clusters processes nodes sdks firefox delays fuzzers operating mls zones growth |
     xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
   *) echo "there are no campaigns called $1" >&2 && exit 2 ;;
 esac

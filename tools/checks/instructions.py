@@ -6,6 +6,10 @@
     tools/checks/instructions.py --record            the budgets are what it costs now
     tools/checks/instructions.py --keep FILE         notes what each function costs ...
     tools/checks/instructions.py --against FILE      ... and shows what changed since
+    tools/checks/instructions.py --growth sample     the growth test; `long` is all of it
+
+The growth test multiplies one thing at a time by ten, such as a user's unread chats.
+A request or event that neither returns nor delivers to it may cost twice as much.
 
 Counts of one machine and one set of libraries agree within some thousandths; wall
 time and what else runs do not matter. Waiting and the kernel are not in them.
@@ -21,11 +25,13 @@ import sys
 import tempfile
 
 import callgrind
+import growth_probes
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SYSTEM = platform.freedesktop_os_release()  # Compilers and libraries differ.
 BUDGETS = ROOT / f"tools/checks/budgets/{SYSTEM['ID']}-{SYSTEM.get('VERSION_ID', 'next')}.txt"
 TOLERANCE = 0.03
+GROWTH = 2  # What ten times as many things may multiply a cost by.
 SHOWN = 15  # Functions.
 
 # The costs besides instructions are the calls of these functions, in the order of the budgets.
@@ -113,15 +119,42 @@ def judge(results: dict[str, Cost], budgets: dict[str, list[float]]) -> list[str
     return dearer
 
 
+def check_growth(program: Program, is_long: bool, only: list[str] | None) -> int:
+    counts = {name: x.long if is_long else x.sample for name, x in growth_probes.THINGS.items()}
+    names = only or [x for x in counts if counts[x]]
+    failures = 0
+    with (tempfile.TemporaryDirectory(prefix="parley-growth-") as directory,
+          concurrent.futures.ProcessPoolExecutor() as several):
+        jobs = {x: [several.submit(growth_probes.measure, str(program), x, times * counts[x],
+                                   directory) for times in (1, 10)]
+                for x in names}
+        for name, sizes in jobs.items():
+            few, many = (x.result() for x in sizes)
+            print(f"{name:24} {counts[name]:12,} {10 * counts[name]:12,}  ratio")
+            for probe, small in few.items():
+                ratio = many[probe].total() / small.total()
+                print(f"  {probe:22} {small.total():12,} {many[probe].total():12,} {ratio:6.2f}",
+                      "grows" if ratio > GROWTH else "", flush=True)
+                if ratio > GROWTH:
+                    failures += 1
+                    show_growth(dict(many[probe].own), dict(small.own))
+    return 1 if failures else 0
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawTextHelpFormatter)
-    parser.add_argument("--program", default=ROOT / "build/tests/hot_path")
+    parser.add_argument("--program")
+    parser.add_argument("--growth", choices=["sample", "long"])
     parser.add_argument("--only", action="append")
     parser.add_argument("--record", action="store_true")
     parser.add_argument("--keep", metavar="FILE")
     parser.add_argument("--against", metavar="FILE")
     args = parser.parse_args()
+    if args.growth:
+        return check_growth(args.program or ROOT / "build/tests/scripted_node",
+                            args.growth == "long", args.only)
+    args.program = args.program or ROOT / "build/tests/hot_path"
     known = subprocess.run([args.program], stdout=subprocess.PIPE, text=True, check=True)
     results = measure_all(args.program, args.only or known.stdout.split())
     if args.record:
