@@ -1,10 +1,11 @@
 #include "actors/io/socket_batch.hpp"
 
+#include "actors/log.hpp"
 #include "schema/limits/connections.hpp"
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
+#include <string>
 #include <system_error>
 
 #include <liburing.h>
@@ -21,6 +22,9 @@ namespace {
 constexpr int receive_flags = MSG_DONTWAIT;
 constexpr int send_flags = MSG_DONTWAIT | MSG_NOSIGNAL;
 
+/// Failed submissions of one batch, by EINTR or EAGAIN, after which the ring is given up.
+constexpr int submit_attempts = 8;
+
 bool succeeds_in_child_process(bool (*probe)()) {
   auto child = ::fork();
   if (child == 0) {
@@ -35,7 +39,9 @@ bool succeeds_in_child_process(bool (*probe)()) {
 
 class socket_batch::ring {
 public:
-  ring() : is_open_(::io_uring_queue_init(limits::sockets_per_batch, &ring_, 0) == 0) {
+  ring()
+      : error_(-::io_uring_queue_init(limits::sockets_per_batch, &ring_, 0)),
+        is_open_(error_ == 0) {
     // nop
   }
 
@@ -60,10 +66,24 @@ public:
         ::io_uring_prep_send(entry, x.socket, x.bytes.data(), x.bytes.size(), send_flags);
       ::io_uring_sqe_set_data(entry, &x);
     }
-    auto submitted = static_cast<size_t>(std::max(::io_uring_submit(&ring_), 0));
-    for (size_t i = 0; i < submitted; ++i)
-      take_completion();
-    return submitted;
+    size_t done = 0;
+    for (int failures = 0; done < batch.size() && failures < submit_attempts;) {
+      auto submitted = ::io_uring_submit(&ring_); // What it does not take stays in the ring.
+      for (int i = 0; i < submitted; ++i, ++done)
+        take_completion();
+      if (submitted > 0)
+        continue;
+      ++failures;
+      error_ = submitted == 0 ? EAGAIN : -submitted;
+      if (error_ != EINTR && error_ != EAGAIN)
+        break;
+    }
+    return done;
+  }
+
+  /// Says why run() has not completed its batch.
+  std::string failure() const {
+    return std::generic_category().message(error_);
   }
 
   /// Kernels before 5.6 have rings, but no operations on sockets.
@@ -90,6 +110,7 @@ private:
   }
 
   io_uring ring_{};
+  int error_;
   bool is_open_;
 };
 
@@ -120,8 +141,10 @@ void socket_batch::send(std::span<transfer> batch) {
 void socket_batch::run(direction way, std::span<transfer> batch) {
   if (ring_ && batch.size() > 1) { // A single plain call is faster.
     batch = batch.subspan(ring_->run(way, batch));
-    if (!batch.empty())
+    if (!batch.empty()) {
+      log::warn("event=io-uring-failed text={}", ring_->failure());
       ring_.reset();
+    }
   }
   for (auto& x : batch) {
     auto count = way == direction::in

@@ -27,7 +27,8 @@ public:
   socket_batch();
   ~socket_batch();
 
-  /// Requires can_use_io_uring(). If the ring fails, now or later, plain calls replace it.
+  /// Requires can_use_io_uring(). If the ring fails, now or later, that is logged and plain calls
+  /// replace it.
   void use_io_uring();
 
   /// The best size of a batch: the maximum of io_uring, or 1 for plain calls.

@@ -1,21 +1,41 @@
 #include "actors/io/socket_batch.hpp"
 
 #include <boost/test/unit_test.hpp>
+#include <spdlog/sinks/ostream_sink.h>
+#include <spdlog/spdlog.h>
 
 #include <array>
 #include <cerrno>
 #include <cstdint>
 #include <functional>
+#include <sstream>
 #include <string>
 #include <thread>
+#include <utility>
 #include <vector>
 
+#include <dlfcn.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
+
+struct io_uring;
+
+namespace {
+
+/// If it is not 0, this thread's next submission fails with it.
+thread_local int next_submit_error = 0;
+
+} // namespace
+
+/// Replaces liburing's function in this program.
+extern "C" int io_uring_submit(io_uring* ring) {
+  static auto real = reinterpret_cast<int (*)(io_uring*)>(::dlsym(RTLD_NEXT, "io_uring_submit"));
+  return next_submit_error != 0 ? -std::exchange(next_submit_error, 0) : real(ring);
+}
 
 BOOST_AUTO_TEST_SUITE(socket_batch_suite)
 
@@ -98,15 +118,34 @@ BOOST_AUTO_TEST_CASE(io_uring_reports_the_same_without_plain_calls,
   });
 }
 
-BOOST_AUTO_TEST_CASE(plain_calls_replace_a_ring_that_fails,
+BOOST_AUTO_TEST_CASE(a_ring_outlasts_one_interrupted_or_postponed_submission,
                      *boost::unit_test::precondition(has_io_uring)) {
+  socket_batch sockets;
+  sockets.use_io_uring();
+  for (auto error : {EINTR, EAGAIN}) {
+    next_submit_error = error;
+    check_results_of(sockets);
+    BOOST_TEST(next_submit_error == 0);
+    BOOST_TEST(sockets.capacity() > 1u);
+  }
+}
+
+BOOST_AUTO_TEST_CASE(plain_calls_replace_a_ring_that_fails_and_that_is_logged,
+                     *boost::unit_test::precondition(has_io_uring)) {
+  auto& sinks = spdlog::default_logger_raw()->sinks();
   for (uint32_t call : {SYS_io_uring_setup, SYS_io_uring_enter})
-    with_forbidden_call(call, SECCOMP_RET_ERRNO | ENOMEM, [] {
-      socket_batch sockets;
-      sockets.use_io_uring();
-      check_results_of(sockets);
-      BOOST_TEST(sockets.capacity() == 1u);
-    });
+    for (uint32_t error : {ENOMEM, EAGAIN}) {
+      std::ostringstream log;
+      sinks.push_back(std::make_shared<spdlog::sinks::ostream_sink_mt>(log));
+      with_forbidden_call(call, SECCOMP_RET_ERRNO | error, [] {
+        socket_batch sockets;
+        sockets.use_io_uring();
+        check_results_of(sockets);
+        BOOST_TEST(sockets.capacity() == 1u);
+      });
+      sinks.pop_back();
+      BOOST_TEST(log.str().find("event=io-uring-failed") != std::string::npos);
+    }
 }
 
 BOOST_AUTO_TEST_CASE(a_filter_that_forbids_io_uring_is_detected_even_if_it_kills) {
