@@ -2,6 +2,7 @@
 
 #include "actors/contracts.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <string>
@@ -21,7 +22,8 @@ actor_info info_of(std::string_view kind, const Handle& who, std::string of = {}
     result.waiting = seen->waiting();
     result.handled = seen->handled();
     result.age = std::chrono::round<std::chrono::milliseconds>(now - seen->born_at());
-    result.idle = std::chrono::round<std::chrono::milliseconds>(now - seen->last_at());
+    result.idle =
+      std::chrono::round<std::chrono::milliseconds>(std::max(now - seen->last_at(), {}));
     result.bytes = seen->bytes();
     result.open = seen->open();
     result.times = seen->timer().totals();

@@ -3,6 +3,7 @@
 #include "actors/actor_timer.hpp"
 #include "actors/actor_wait.hpp"
 #include "actors/threads/scheduled.hpp"
+#include "actors/threads/stalls.hpp"
 
 #include <caf/abstract_actor.hpp>
 #include <caf/actor_cast.hpp>
@@ -16,8 +17,6 @@
 #include <cstdint>
 #include <utility>
 
-#include <time.h>
-
 namespace parley {
 
 /// What anybody can see of an actor from outside, without asking it: so one that is
@@ -28,9 +27,7 @@ public:
 
   /// By a clock that is cheap to look at and right to some milliseconds.
   static time now() noexcept {
-    timespec x;
-    clock_gettime(CLOCK_MONOTONIC_COARSE, &x);
-    return std::chrono::seconds{x.tv_sec} + time{x.tv_nsec};
+    return step_clock::now();
   }
 
   time born_at() const noexcept {
@@ -103,8 +100,7 @@ protected:
   }
 
   /// Only the actor itself.
-  [[gnu::always_inline]] void count_handled(const void* message) noexcept {
-    auto at = now();
+  [[gnu::always_inline]] void count_handled(const void* message, time at) noexcept {
     handled_.store(handled() + 1, std::memory_order_relaxed);
     last_at_.store(at, std::memory_order_relaxed);
     timer_.begin_work(message, at);
@@ -157,11 +153,23 @@ public:
   }
 
   caf::invoke_message_result consume(caf::mailbox_element& x) override {
-    count_handled(&x);
+    // An I/O loop reads, decrypts and writes between the steps of its brokers.
+    auto began = scheduled<Base>::is_broker ? step_clock::now() : step_clock::last();
+    count_handled(&x, began);
     auto result = scheduled<Base>::consume(x);
     own_timer().end_work();
+    if (is_stall(began, step_clock::restart())) [[unlikely]]
+      record_stalled_step(*this, x, began, describe_step_);
     return result;
   }
+
+  /// Only the actor itself calls it.
+  void describe_stalls_with(step_describer x) noexcept {
+    describe_step_ = x;
+  }
+
+private:
+  step_describer describe_step_ = nullptr;
 };
 
 /// The `self` of an actor, or of a broker, of that contract.
@@ -170,6 +178,15 @@ using self_of = caf::stateful_actor<State, observed<typename Handle::base>>*;
 
 template <class Handle, class State>
 using broker_of = caf::stateful_actor<State, observed<typename Handle::broker_base>>*;
+
+/// Makes the actor's stalls carry what `self->state.describe_stall(message, stall)` adds.
+template <class State, class Base>
+void describe_stalls_of(caf::stateful_actor<State, Base>* self) {
+  self->describe_stalls_with(
+    [](caf::scheduled_actor& actor, caf::mailbox_element& message, core::stall& out) {
+      static_cast<caf::stateful_actor<State, Base>&>(actor).state.describe_stall(message, out);
+    });
+}
 
 /// Null of one that does not count.
 template <class Handle>

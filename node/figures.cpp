@@ -1,5 +1,6 @@
 #include "node/figures.hpp"
 
+#include "actors/threads/stalls.hpp"
 #include "node/options/options.hpp"
 #include "node/steady_time.hpp"
 #include "persistence/rocks/rocks_metrics.hpp"
@@ -96,6 +97,18 @@ void gather_meters(const meters& from, gathering& out) {
     added.histogram = in_seconds(from.total(static_cast<stage>(i)));
   }
   out.put(std::move(stages));
+}
+
+void gather_stalls(const core::stall_history& from, gathering& out) {
+  auto all = family("parley_stalls_total",
+                    "Work that took more than 100 ms, by kind: a step of an actor, a turn of an "
+                    "I/O loop, or a sync of the journal.",
+                    MetricType::Counter);
+  auto& names = core::stall::kind_names;
+  for (size_t i = 0; i < names.size(); ++i)
+    add(all, static_cast<double>(from.total(static_cast<core::stall::kind>(i))),
+        {{"kind", std::string{names[i]}}});
+  out.put(std::move(all));
 }
 
 void gather_http(const http_figures& routes, gathering& out) {
@@ -444,6 +457,7 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   result.gauge("parley_ready", "Whether the node may get clients: 1 if /readyz answers 200.",
                ready ? 1 : 0);
   gather_meters(dir.meters, result);
+  gather_stalls(stalls(), result);
   if (auto routes = dir.http_meters.read(); !routes.empty())
     gather_http(routes, result);
   gather_state(dir, result);

@@ -130,6 +130,7 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
       keys @2;
       tenants @3;
       tenantTraffic @4;
+      stalls @5;
     }
   }
 

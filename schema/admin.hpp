@@ -157,7 +157,7 @@ struct ask_steps {
 };
 
 struct list_entries {
-  enum class kind : uint16_t { users, rooms, keys, tenants, tenant_traffic };
+  enum class kind : uint16_t { users, rooms, keys, tenants, tenant_traffic, stalls };
 
   kind what = kind::users;
   std::string containing{};

@@ -35,5 +35,7 @@
 #include "schema/limits/sealed.hpp"
 #include "schema/limits/secrets.hpp"
 #include "schema/limits/shipping.hpp"
+#include "schema/limits/stalls.hpp"
+#include "schema/limits/storms.hpp"
 #include "schema/limits/webhooks.hpp"
 #include "schema/limits/zones.hpp"

@@ -1,17 +1,20 @@
 #include "actors/admin/admin_query.hpp"
 #include "actors/carry.hpp"
+#include "actors/threads/stalls.hpp"
 #include "schema/admin/operator_names.hpp"
 #include "schema/limits/operators.hpp"
 
 #include <utility>
 
-// Lists of users, rooms, API keys and tenants, and the last lines of the logs.
+// Lists of users, rooms, API keys, tenants and stalls, and the last lines of the logs.
 
 namespace parley {
 
 void admin_query_state::ask(const admin::list_entries& x) {
   if (x.what == admin::list_entries::kind::tenant_traffic)
     return answer(dir_->meters.tenants.describe(now_of(self).steady));
+  if (x.what == admin::list_entries::kind::stalls)
+    return answer(stalls().describe());
   if (x.what > admin::list_entries::kind::tenants)
     return refuse(ec::unsupported);
   if (auto wrong = admin::why_no_tenant(x.tenant); !x.tenant.empty() && !wrong.empty())

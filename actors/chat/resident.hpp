@@ -4,6 +4,7 @@
 #include "actors/carry.hpp"
 #include "actors/chat/wait_tracker.hpp"
 #include "actors/trace.hpp"
+#include "schema/id_text.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -97,6 +98,19 @@ struct resident_state {
         dir->settings.note_copy_of(shard_of(id), epoch);
   }
 
+  /// Names the event. Of a client's requests it names the first, if the step has left it there.
+  void describe_stall(caf::mailbox_element& message, parley::core::stall& out) const {
+    out.of = in_hex(id);
+    if (!message.content().match_elements<typename Traits::event>())
+      return;
+    auto name_of_type = [](const auto& x) { return short_name_of(typeid(x)); };
+    auto& event = message.content().get_as<typename Traits::event>(0);
+    auto asked = std::get_if<requests>(&event);
+    out.work = asked != nullptr && !asked->items.empty()
+                 ? asked->items.front().body.visit(name_of_type)
+                 : event.visit(name_of_type);
+  }
+
   pointer self;
 
 private:
@@ -165,6 +179,7 @@ private:
 /// The behaviour that goes with it.
 template <class Traits, class Self>
 typename Traits::actor::behavior_type resident_behavior(Self actor) {
+  describe_stalls_of(actor);
   return take_letters(
     actor, [](auto self, typename Traits::event& x) { self->state.handle(x); },
     [](auto self, const committed& x) { self->state.step(x); },

@@ -223,6 +223,7 @@ shard_actor::behavior_type shard(self_of<shard_actor, shard_state> self, shard_i
                                  directory_ptr dir) {
   self->state.start(id, std::move(dir));
   self->set_down_handler([self](const caf::down_msg& x) { self->state.crashed(x.source); });
+  describe_stalls_of(self);
   return take_letters(
     self,
     // What comes most, first: that is the order in which a message is matched.

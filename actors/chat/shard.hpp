@@ -106,6 +106,10 @@ struct shard_state {
     return core->awake_inboxes().size();
   }
 
+  void describe_stall(caf::mailbox_element&, core::stall& out) const {
+    out.of = std::to_string(host.id.value);
+  }
+
   shard_actor::pointer self;
   shard_host host;
   std::optional<core::shard<shard_host>> core;

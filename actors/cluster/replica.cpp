@@ -269,6 +269,10 @@ void replica_state::log(const core::copy_news& x) const {
   }
 }
 
+void replica_state::describe_stall(caf::mailbox_element&, core::stall& out) const {
+  out.of = std::to_string(id_.value);
+}
+
 facts replica_state::describe() const {
   auto role = core_->role();
   return {{"leader", role.leader.value},
@@ -282,6 +286,7 @@ replica_actor::behavior_type replica(self_of<replica_actor, replica_state> self,
                                      const std::shared_ptr<const cluster_map>& map, uint64_t life,
                                      directory_ptr dir, std::shared_ptr<const store> disk) {
   self->state.start(id, *map, life, std::move(dir), std::move(disk));
+  describe_stalls_of(self);
   return take_letters(
     self, [](auto self, append& x) { self->state.add(x); },
     [](auto self, const fence& x) { self->state.refuse_from_now_on(x); },

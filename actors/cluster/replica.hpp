@@ -43,6 +43,7 @@ struct replica_state {
   void reply(rows& x);
   void tick_now();
   facts describe() const;
+  void describe_stall(caf::mailbox_element&, core::stall& out) const;
 
   replica_actor::pointer self;
 

@@ -15,6 +15,7 @@
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <sys/socket.h>
 
 namespace parley {
@@ -28,7 +29,7 @@ public:
   /// Plain text without `tls`.
   connection(multiplexer& loop, native_socket fd, std::unique_ptr<core::tls> tls = {})
       : scribe(net::conn_hdl_from_socket(fd)), loop_(loop), stream_(*this, fd),
-        tls_(std::move(tls)) {
+        tls_(std::move(tls)), awaits_hello_(tls_ && !loop.between_nodes_) {
     net::keepalive(fd, true);
     if (loop.between_nodes_)
       notice_silence(fd);
@@ -42,14 +43,36 @@ public:
     exactly_ = tls_ && x.first == caf::io::receive_policy_flag::exactly ? x.second : 0;
     stream_.configure(exactly_ == 0 ? x
                                     : caf::io::receive_policy::at_most(limits::session_read_bytes));
-    if (!std::exchange(launched_, true))
-      loop_.came_.push_back(caf::intrusive_ptr<connection>{this});
+    if (std::exchange(launched_, true))
+      return;
+    if (awaits_hello_)
+      stream_.start(this);
+    else
+      wait_for_admission();
   }
 
-  /// From now on it is heard.
+  /// The loop admits the connection. A handshake is made at once, so that the loop can time it.
   void begin() {
-    if (!detached())
-      stream_.start(this);
+    if (detached())
+      return;
+    if (!std::exchange(awaits_hello_, false))
+      return stream_.start(this);
+    auto first = begin_read(loop_.arrived_);
+    loop_.sockets_.receive({&first, 1});
+    // A client without TLS may have closed only its side, and can still be told what is wrong.
+    auto is_plain_text = first.result > 0 && first.bytes.front() != tls_handshake_record;
+    if (!is_plain_text && is_abandoned())
+      return fail();
+    stream_.start(this);
+    // CAF never closes a stream that is started and stopped between two such calls.
+    loop_.handle_internal_events();
+    end_read(first);
+  }
+
+  /// Returns true if either side has closed the connection, even if bytes are left to read.
+  bool is_abandoned() const {
+    pollfd state{stream_.fd(), POLLRDHUP, 0};
+    return detached() || ::poll(&state, 1, 0) == 1;
   }
 
   std::vector<char>& rd_buf() override {
@@ -191,7 +214,7 @@ private:
 
     void handle_event(net::operation what) override {
       if (what == net::operation::read && at_most_ != 0)
-        owner_.loop_.readable_.emplace_back(&owner_);
+        owner_.on_readable();
       else
         stream_impl::handle_event(what);
     }
@@ -210,6 +233,20 @@ private:
   };
 
   static constexpr size_t reads_of_login = 3;
+  static constexpr char tls_handshake_record = 0x16;
+
+  void wait_for_admission() {
+    loop_.came_.push(caf::intrusive_ptr<connection>{this}, std::chrono::steady_clock::now());
+  }
+
+  void on_readable() {
+    if (awaits_hello_) [[unlikely]] {
+      stream_.passivate();
+      wait_for_admission();
+    } else {
+      loop_.readable_.emplace_back(this);
+    }
+  }
 
   /// The kernel asks a silent host whether it is there, and gives it up soon.
   static void notice_silence(int socket) {
@@ -289,6 +326,7 @@ private:
   std::vector<char> unread_; ///< Less than the broker wants.
   size_t exactly_ = 0;       ///< What it wants; 0: whatever comes.
   size_t reads_ = 0;
+  bool awaits_hello_; ///< A client's TLS connection asks for admission with its first bytes.
   bool launched_ = false;
   bool flushed_ = false;
   bool has_slow_output_ = false;

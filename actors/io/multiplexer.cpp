@@ -4,11 +4,13 @@
 #include "actors/log.hpp"
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/threads/loop_runner.hpp"
+#include "actors/threads/stalls.hpp"
 #include "schema/limits/connections.hpp"
 #include "schema/limits/requests.hpp"
+#include "schema/limits/storms.hpp"
 
 #include <caf/io/doorman.hpp>
-#include <caf/io/network/acceptor_impl.hpp>
+#include <caf/io/network/acceptor.hpp>
 
 #include <algorithm>
 #include <cerrno>
@@ -30,6 +32,11 @@ public:
     ::close(spare_);
   }
 
+  /// Returns true if the last call of try_accept got a connection.
+  bool has_accepted() const noexcept {
+    return has_accepted_;
+  }
+
   bool try_accept(int& result, int listening) {
     result = ::accept4(listening, nullptr, nullptr, SOCK_CLOEXEC);
     if (result == -1 && (errno == EMFILE || errno == ENFILE)) {
@@ -37,7 +44,8 @@ public:
       ::close(::accept(listening, nullptr, nullptr));
       spare_ = any_file();
     }
-    return result != -1;
+    has_accepted_ = result != -1;
+    return has_accepted_;
   }
 
 private:
@@ -46,6 +54,23 @@ private:
   }
 
   int spare_ = any_file();
+  bool has_accepted_ = false;
+};
+
+/// CAF's own acceptor takes one connection in each round.
+class batch_acceptor final : public net::acceptor {
+public:
+  using acceptor::acceptor;
+
+  void handle_event(net::operation what) override {
+    size_t count = 0;
+    do
+      handle_event_impl(what, policy_);
+    while (policy_.has_accepted() && ++count < limits::accepts_per_round);
+  }
+
+private:
+  acceptance policy_;
 };
 
 } // namespace
@@ -99,7 +124,7 @@ public:
 
 private:
   multiplexer& loop_;
-  net::acceptor_impl<acceptance> acceptor_;
+  batch_acceptor acceptor_;
 };
 
 /// Ends the loop's wait for sockets.
@@ -196,18 +221,38 @@ void multiplexer::use_io_uring() {
 void multiplexer::run() {
   held_wakeups held;
   while (has_work()) {
-    poll_once(may_block());
+    auto blocks = may_block();
+    if (blocks)
+      poll_once(true);
+    auto began = step_clock::now();
+    if (!blocks)
+      poll_once(false);
     read_all();
-    greet_and_end_some();
+    admit_and_end_some();
     write_what_was_flushed();
     turned_at_ = std::chrono::steady_clock::now();
     write_slow_output();
     if (runner_)
       runner_->take_turn(reads_);
     held.release();
+    auto ended = std::max<step_clock::time>(turned_at_.time_since_epoch(), step_clock::last());
+    if (is_stall(began, ended)) [[unlikely]]
+      record_slow_turn(began, ended);
   }
   slow_output_ = {};
   runner_.reset();
+}
+
+/// Names the longer part of the turn.
+void multiplexer::record_slow_turn(step_clock::time began, step_clock::time ended) const {
+  auto middle = turned_at_.time_since_epoch();
+  record_stall({.what = core::stall::kind::turn,
+                .actor = "io_loop",
+                .of = between_nodes_ ? "nodes"
+                      : runner_      ? "clients"
+                                     : "operators",
+                .work = ended - middle > middle - began ? "actors" : "sockets"},
+               began, ended);
 }
 
 bool multiplexer::has_work() const {
@@ -248,7 +293,7 @@ void multiplexer::read_all() {
   readable_.clear();
 }
 
-void multiplexer::greet_and_end_some() {
+void multiplexer::admit_and_end_some() {
   if (came_.empty() && ended_.empty())
     return;
   auto now = std::chrono::steady_clock::now();
@@ -257,19 +302,36 @@ void multiplexer::greet_and_end_some() {
   if (now >= change_at_) {
     change_at_ = now + limits::connections_change_every;
     auto most = now < quiet_at_ ? limits::connections_changed_beside : limits::connections_changed;
-    auto some = [most](auto& of, auto what) {
-      for (size_t i = 0; i < most && !of.empty(); ++i) {
-        auto next = std::move(of.front());
-        of.pop_front();
-        (*next.*what)();
-      }
-    };
-    some(came_, &connection::begin);
-    some(ended_, &connection::fail);
+    admit(most, now);
+    for (size_t i = 0; i < most && !ended_.empty(); ++i) {
+      auto next = std::move(ended_.front());
+      ended_.pop_front();
+      next->fail();
+    }
   }
   if (!came_.empty() || !ended_.empty())
     timer_->ring_at(change_at_);
   handle_internal_events();
+}
+
+/// Handshakes get all the time that established connections leave. If those have more to read than
+/// a round takes, they get half of it.
+void multiplexer::admit(size_t most, std::chrono::steady_clock::time_point now) {
+  if (came_.empty() || (reads_ >= limits::busy_round_reads && now < yields_until_))
+    return;
+  // Newest first never reaches these, and they count against the limits of connections.
+  for (size_t i = 0; i < limits::accepts_per_round; ++i)
+    if (came_.is_overloaded(now) && came_.oldest()->is_abandoned())
+      came_.take_oldest()->begin();
+    else
+      break;
+  auto began = std::chrono::steady_clock::now();
+  now = began;
+  for (; most != 0 && !came_.empty() && now < began + limits::handshake_time_per_round; --most) {
+    came_.take_next(now)->begin();
+    now = std::chrono::steady_clock::now();
+  }
+  yields_until_ = now + (now - began);
 }
 
 void multiplexer::write_what_was_flushed() {

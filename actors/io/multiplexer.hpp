@@ -2,6 +2,7 @@
 
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/net/tls.hpp"
+#include "actors/io/admission_queue.hpp"
 #include "actors/io/slow_output.hpp"
 #include "actors/io/socket_batch.hpp"
 
@@ -32,9 +33,9 @@ class scheduler;
 /// Output of the slow lane gathers in its connections, and each round writes to a few of them. Any
 /// other output takes it along, so the order of a connection's bytes never changes.
 ///
-/// What follows from the beginning and the end of a connection is work, and does not stand
-/// before those who speak: when thousands come or go at once, a few of them are heard for the
-/// first time, or ended, in each millisecond, and fewer while others speak.
+/// New connections and closed ones must not delay the established ones. When thousands come or go
+/// at once, a few are admitted or ended in each millisecond, and fewer while others send. A TLS
+/// handshake waits in the admission queue, too, and is skipped if its client has left.
 ///
 /// Loaded by the composition root: config.load<caf::io::middleman, multiplexer>().
 class multiplexer : public caf::io::network::default_multiplexer {
@@ -82,7 +83,9 @@ private:
   bool has_work() const;
   bool may_block();
   void read_all();
-  void greet_and_end_some();
+  void admit_and_end_some();
+  void admit(size_t most, std::chrono::steady_clock::time_point now);
+  void record_slow_turn(std::chrono::nanoseconds began, std::chrono::nanoseconds ended) const;
   void write_what_was_flushed();
   void write_oldest();
   void write_slow_output();
@@ -111,9 +114,10 @@ private:
   std::chrono::steady_clock::time_point turned_at_{}; ///< When the runner's last turn began.
 
   fifo<caf::intrusive_ptr<connection>> flushed_; ///< In this round.
-  fifo<caf::intrusive_ptr<connection>> came_;    ///< Nobody has heard them yet.
   fifo<caf::intrusive_ptr<connection>> ended_;   ///< By the other side; nobody knows yet.
-  std::unique_ptr<timer> timer_;                 ///< For who came and who ended.
+  admission_queue<caf::intrusive_ptr<connection>> came_;
+  std::chrono::steady_clock::time_point yields_until_{}; ///< No admission in a busy round before.
+  std::unique_ptr<timer> timer_;                         ///< For who came and who ended.
   std::chrono::steady_clock::time_point change_at_{};
   std::chrono::steady_clock::time_point quiet_at_{}; ///< Unless somebody speaks before.
   bool spoken_ = false;       ///< Somebody did who has been here for longer than a login.

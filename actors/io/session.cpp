@@ -280,14 +280,17 @@ void session_state::carry(actions&& what) {
 }
 
 bool session_state::enter_logins(shard_id of) {
+  thread().logins.set_round_trip(dir_->peers.longest_round_trip());
   return thread().logins.enter(id_, of);
 }
 
 void session_state::leave_logins(shard_id of) {
   auto& here = thread();
-  while (auto next = here.logins.leave(of))
-    if (auto session = here.sessions.find(*next); session != nullptr && session->sink->log_in_now())
-      return;
+  for (auto next = here.logins.leave(of); next;) {
+    auto session = here.sessions.find(*next);
+    auto is_in = session != nullptr && session->sink->log_in_now();
+    next = is_in ? here.logins.admit_next(of) : here.logins.leave(of);
+  }
 }
 
 uint64_t session_state::client_addresses_changed() const {
@@ -387,10 +390,15 @@ facts session_state::describe() const {
   return result;
 }
 
+void session_state::describe_stall(caf::mailbox_element&, core::stall& out) const {
+  out.of = std::to_string(id_.value);
+}
+
 session_actor::behavior_type session(broker_of<session_actor, session_state> self,
                                      caf::io::connection_handle connection, directory_ptr dir,
                                      size_t thread, bool behind_proxy) {
   self->state.start(connection, std::move(dir), thread, behind_proxy);
+  describe_stalls_of(self);
   return take_letters(
     self,
     [](auto self, const caf::io::new_data_msg& x) {

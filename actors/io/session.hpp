@@ -48,6 +48,7 @@ struct session_state : parcel_sink, core::session_host {
 
   actor_info show() const override;
   facts describe() const override;
+  void describe_stall(caf::mailbox_element&, core::stall& out) const;
 
   // What the core wants done.
   time now() const override;

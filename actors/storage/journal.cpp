@@ -3,6 +3,7 @@
 #include "actors/actor_info.hpp"
 #include "actors/carry.hpp"
 #include "actors/threads/held_wakeups.hpp"
+#include "actors/threads/stalls.hpp"
 #include "actors/trace.hpp"
 #include "persistence/backup/changed_keys.hpp"
 #include "schema/assertion.hpp"
@@ -107,6 +108,11 @@ void journal_state::flush() {
   auto took = steady_now_of(self) - begun;
   dir->journal_gauges.end_write(took);
   dir->meters.took(stage::sync, took);
+  if (is_stall({}, took)) [[unlikely]] {
+    auto ended = step_clock::now();
+    record_stall({.what = core::stall::kind::sync, .actor = name, .work = "write"}, ended - took,
+                 ended);
+  }
   dir->meters.add(counted::batches);
   dir->meters.add(counted::appends, batch_.size() + behind_.size());
   note(done);

@@ -2,6 +2,7 @@
 
 #include "actors/threads/held_wakeups.hpp"
 #include "actors/threads/prefetch.hpp"
+#include "actors/threads/step_clock.hpp"
 #include "schema/limits/connections.hpp"
 
 #include <algorithm>
@@ -120,7 +121,9 @@ bool run_queue::run_some(caf::execution_unit& unit) {
 }
 
 bool run_queue::run_fast(caf::execution_unit& unit) {
-  auto until = std::chrono::steady_clock::now() + limits::scheduler_turn - limits::slow_lane_share;
+  auto began = std::chrono::steady_clock::now();
+  step_clock::restart(began.time_since_epoch());
+  auto until = began + limits::scheduler_turn - limits::slow_lane_share;
   while (auto actor = pop_fast()) {
     if (actor->resume(&unit, limits::scheduler_messages) == caf::resumable::resume_later)
       push(actor);

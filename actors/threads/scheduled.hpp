@@ -5,6 +5,7 @@
 #include "actors/threads/letters.hpp"
 #include "actors/threads/parking.hpp"
 #include "actors/threads/run_queue.hpp"
+#include "actors/threads/step_clock.hpp"
 
 #include <caf/actor_config.hpp>
 #include <caf/detail/private_thread.hpp>
@@ -35,10 +36,12 @@ class scheduled : public Base {
 public:
   using Base::enqueue;
 
+  static constexpr bool is_broker = std::is_base_of_v<caf::io::abstract_broker, Base>;
+
   template <class... Arguments>
   explicit scheduled(caf::actor_config& config, Arguments&&... xs)
       : Base(config, std::forward<Arguments>(xs)...) {
-    if constexpr (!std::is_base_of_v<caf::io::abstract_broker, Base>)
+    if constexpr (!is_broker)
       queue_ = queue_of(this->home_system());
   }
 
@@ -96,6 +99,7 @@ public:
   caf::resumable::resume_result resume(caf::execution_unit* on, size_t most) override {
     if (!this->getf(Base::is_detached_flag))
       return take_mail(on, most);
+    step_clock::restart();
     parking_.announce();
     auto result = take_mail(on, most);
     if (result != caf::resumable::awaiting_message || !parking_.wait())

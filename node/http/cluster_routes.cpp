@@ -106,6 +106,10 @@ const std::array cluster_routes = std::to_array<operator_route>({
   {"GET status", read_nothing<admin::ask_status>},
   {"GET figures", read_nothing<admin::ask_figures>},
   {"GET actors", read_actors},
+  {"GET stalls",
+   [](const route_input&) -> admin::request_body {
+     return admin::list_entries{admin::list_entries::kind::stalls};
+   }},
   {"POST drain", read_nothing<admin::start_drain>},
   {"POST compact", read_nothing<admin::compact>},
   {"GET log", read_log_lines<false>},

@@ -24,7 +24,8 @@ bool is_about_the_node(const request_body& x) {
     return backup->what == cluster_backup::verb::ask
            || backup->what == cluster_backup::verb::cancel;
   if (auto list = std::get_if<list_entries>(&x))
-    return list->what == list_entries::kind::tenant_traffic;
+    return list->what == list_entries::kind::tenant_traffic
+           || list->what == list_entries::kind::stalls;
   if (auto backup = std::get_if<make_backup>(&x))
     return backup->directory.empty();
   return is_one_of<ask_status, ask_cluster, list_workers, ask_figures, follow, stop_following,

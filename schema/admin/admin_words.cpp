@@ -187,8 +187,8 @@ std::string_view word_of(const request_body& x) {
 std::string_view look_of(const request_body& x) {
   if (std::holds_alternative<ask_way>(x))
     return "trace";
-  if (std::holds_alternative<list_entries>(x))
-    return "list";
+  if (auto list = std::get_if<list_entries>(&x))
+    return list->what == list_entries::kind::stalls ? "" : "list";
   if (std::holds_alternative<open_dashboard>(x))
     return "dashboard";
   auto given = std::get_if<give_command>(&x);

@@ -231,6 +231,8 @@ void commands::add_actors(CLI::App& app) {
     ->add_option("--rounds", out_.rounds,
                  "Exits after this many updates; 0: runs until interrupted")
     ->capture_default_str();
+  add(app, "stalls", "Lists the latest actor steps, I/O turns and syncs that took over 100 ms",
+      [this] { out_.question = admin::list_entries{admin::list_entries::kind::stalls}; });
 }
 
 void commands::add_inspect(CLI::App& app) {

@@ -23,6 +23,8 @@ std::string reply_lines(const options& how, const admin::reply_body& x) {
   auto found = std::get_if<facts>(&x);
   if (found == nullptr)
     return {};
+  if (auto& stalls = facts_below(*found, "stalls"); !stalls.empty())
+    return facts_table(stalls, width(), "work");
   auto workers = std::get_if<admin::list_workers>(&how.question);
   return workers == nullptr ? facts_lines(*found, width())
                             : actors_lines(*found, *workers, width());

@@ -41,6 +41,10 @@ suite("the dashboard of a cluster", () => Promise.all([browser.close(), ...nodes
     await operator.page.getByRole("combobox", { name: "Node" }).selectOption("2");
     await operator.page.getByRole("figure", { name: "sync" }).getByText(/p50 (\d{3} ms|[\d.]+ s)/).waitFor();
     await operator.picture("latency");
+    const stall = operator.row("Latest stalls", /2\s*[\d.]+ m?s\s*sync\s*journal/).first();
+    await stall.waitFor();
+    await stall.scrollIntoViewIfNeeded();
+    await operator.picture("stalls");
   });
 
   test("it names a dead node, and shows its replicas", async () => {

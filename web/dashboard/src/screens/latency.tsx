@@ -9,6 +9,7 @@ import type { Route } from "../route.js";
 import { Choice, Heading, Section } from "../ui/parts.js";
 import { Plot } from "../ui/plot.js";
 import { Table } from "../ui/table.js";
+import { Stalls } from "./stalls.js";
 
 export function Latency({ query }: Route) {
   const all = useStore(watched);
@@ -40,5 +41,6 @@ export function Latency({ query }: Route) {
       ]} />
       <small>The page collects these figures while it is open and visible.</small>
     </Section>
+    <Stalls only={query.node} />
   </>;
 }
