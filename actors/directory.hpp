@@ -309,8 +309,8 @@ struct directory : core::session_commons {
   loading_actor reader_of(const load& what, writer_id x) const {
     if (replicas.empty())
       return history_of(x);
-    auto from =
-      core::source_of(what, [this](group_id y) { return groups[y.value].current.load(); });
+    auto from = core::source_of(what, groups[what.group.value].reads,
+                                [this](group_id y) { return groups[y.value].current.load(); });
     if (from == core::load_source::replica)
       return replicas[what.group.value];
     return from == core::load_source::store ? loading_actor{history_of(x)} : loading_actor{fetcher};

@@ -127,7 +127,9 @@ private:
       core->rule(rules_of_rooms(*dir));
     } else {
       core->follow_disk(dir->last_write.load(std::memory_order_relaxed) != ec::none);
-      core->follow_load(dir->admission.is_behind(shard_of(id)));
+      auto shard = shard_of(id);
+      core->follow_load(dir->admission.is_behind(shard));
+      core->follow_leader(dir->groups[shard.value].reads.led_term());
       core->follow_format(dir->agreed_format.load(std::memory_order_relaxed));
     }
     if (auto version = dir->settings.version(); std::exchange(settings_seen, version) != version)

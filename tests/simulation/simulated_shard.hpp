@@ -138,10 +138,13 @@ public:
         begin_anew(x);
       x->core.step(what, x->writer, node_.time(), out);
     } else {
-      if constexpr (std::is_same_v<Ptr, inbox>)
+      if constexpr (std::is_same_v<Ptr, inbox>) {
         x->core.follow_disk(rules.writes_fail);
-      else if constexpr (!is_relay)
+        if constexpr (Node::is_in_cluster)
+          x->core.follow_leader(node_.reads_of(id_).led_term());
+      } else if constexpr (!is_relay) {
         x->core.rule(rules);
+      }
       x->core.step(std::forward<Event>(what), node_.time(), out);
     }
     carry_out(x, std::move(out));

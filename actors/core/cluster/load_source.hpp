@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/cluster/read_view.hpp"
 #include "actors/core/mail/mail.hpp"
 #include "schema/keys.hpp"
 
@@ -14,12 +15,14 @@ enum class load_source : uint8_t {
   fetcher, ///< Other nodes or leaders must be asked.
 };
 
-/// `is_current(group)` returns true if this node has a current replica of the group.
+/// `own` is the view of the load's group. `is_current(group)` returns true if this node has a
+/// current replica of the group.
 template <class IsCurrent>
-load_source source_of(const load& what, IsCurrent is_current) {
+load_source source_of(const load& what, const shared_read_view& own, IsCurrent is_current) {
   auto group = [](const query& x) { return keys::group_of(x.range.from); };
   if (!what.queries.empty() && group(what.queries.front()) == what.group)
-    return load_source::replica;
+    return what.unconfirmed && own.leads_with_all_rows() ? load_source::store
+                                                         : load_source::replica;
   return !what.latest && std::ranges::all_of(what.queries, is_current, group)
            ? load_source::store
            : load_source::fetcher;

@@ -28,6 +28,17 @@ public:
     state_ = state | (is_written ? written : 0);
   }
 
+  /// Returns the term in which the replica leads, or 0.
+  uint64_t led_term() const noexcept {
+    auto state = state_.load();
+    return (state & leads) != 0 ? state >> flag_bits : 0;
+  }
+
+  /// Returns true if the replica leads, and the store has every row that it has applied.
+  bool leads_with_all_rows() const noexcept {
+    return (state_.load() & (leads | written)) == (leads | written);
+  }
+
   read_view get() const {
     auto state = state_.load();
     read_view result{state >> flag_bits, false, (state & written) != 0};

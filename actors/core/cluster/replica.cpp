@@ -58,10 +58,6 @@ void replica::add(append&& x, replica_actions& out) {
       out.answers.emplace_back(x.writer, committed{x.number - 1, ec::retry});
     return;
   }
-  if (x.leader_confirmed && x.what.empty() && is_idle_leader_in(x.epoch)) {
-    out.answers.emplace_back(x.writer, committed{x.number, ec::none});
-    return;
-  }
   if (!x.what.empty() && !x.what.frees && !disk_.has_space()) {
     if (x.lazy)
       return;
@@ -79,12 +75,6 @@ void replica::add(append&& x, replica_actions& out) {
   if (to.writers.empty())
     to.sent_at = x.sent_at;
   to.writers[x.writer] = x.number;
-}
-
-/// An answer covers all earlier appends of its writer, so none may be under way.
-bool replica::is_idle_leader_in(uint64_t epoch) const {
-  return group_ && may_propose({.epoch = epoch}) && pending_.empty() && proposed_.empty()
-         && asking_.empty();
 }
 
 /// Of this node's disk nothing is left but the reserve: that is for what other

@@ -209,7 +209,6 @@ private:
   void hand_to_journal(effect&& what, uint64_t write, bool behind);
   raft::moment election_timeout() const;
   void open_group();
-  bool is_idle_leader_in(uint64_t epoch) const;
   void propose();
   void confirm();
   void carry_out();

@@ -109,6 +109,11 @@ public:
     state_.is_behind = is_behind;
   }
 
+  /// Before every step in a cluster: shared_read_view::led_term() of the inbox's shard.
+  void follow_leader(uint64_t led_epoch) noexcept {
+    state_.led_epoch = led_epoch;
+  }
+
   /// Before every step: the disk format that all nodes have agreed on.
   void follow_format(uint16_t format) noexcept {
     state_.format = format;

@@ -43,9 +43,8 @@ void inbox_io::load_elsewhere(std::vector<query> queries, std::function<void(con
 void inbox_io::load_partial(std::vector<query> queries, bool latest,
                             std::function<void(const rows&)> then) {
   auto own = shard_of(state_.id);
-  auto confirms = latest && state_.in_cluster && std::ranges::any_of(queries, [own](auto& x) {
-                    return keys::group_of(x.range.from) == own;
-                  });
+  auto is_own = [own](const query& x) { return keys::group_of(x.range.from) == own; };
+  auto confirms = latest && state_.in_cluster && std::ranges::any_of(queries, is_own);
   auto take = [this, own, confirms, then = std::move(then)](const rows& found) {
     state_.list.absent.add(found.absent);
     if (confirms && found.code == ec::none && (found.absent & mask_of(own)) == 0)
@@ -166,7 +165,9 @@ void inbox_io::add_events(effect& to, std::function<void()>& then) {
 void inbox_io::commit(effect what, std::function<void()> then, append_mode mode) {
   if (!events_.empty() && !mode.droppable)
     add_events(what, then);
-  if (!what.empty() || durable_ != appends_ || state_.in_cluster || state_.failed())
+  auto may_be_deposed =
+    state_.in_cluster && !(mode.leader_confirmed && state_.led_epoch == state_.epoch);
+  if (!what.empty() || durable_ != appends_ || may_be_deposed || state_.failed())
     append_in_parts(std::move(what), mode);
   in_flight_.push_back({appends_, std::move(then)});
 }
@@ -190,7 +191,6 @@ void inbox_io::append(effect&& what, append_mode mode) {
     shard_of(state_.id), state_.epoch, writer_, ++appends_, std::move(what), mode.droppable});
   added.may_wait = mode.may_wait;
   added.lazy = mode.lazy;
-  added.leader_confirmed = mode.leader_confirmed;
 }
 
 // -- answering ------------------------------------------------------------------------------

@@ -109,8 +109,8 @@ public:
     return std::ranges::count(elsewhere_, x.token) != 0;
   }
 
-  /// An empty commit needs no append on a single node if all earlier ones are durable. Returns the
-  /// event that completes such commits, which the inbox takes at the end of the step.
+  /// An empty commit needs no append if all earlier ones are durable, and no other node can lead.
+  /// Returns the event that completes such commits, which the inbox takes at the end of the step.
   std::optional<committed> empty_commits() const {
     return !in_flight_.empty() && in_flight_.front().first <= durable_
              ? std::optional{committed{durable_}}

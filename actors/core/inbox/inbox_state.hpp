@@ -27,7 +27,8 @@ struct inbox_state {
   moment now;
 
   user_id id;
-  uint64_t epoch; ///< In which the inbox woke.
+  uint64_t epoch;         ///< In which the inbox woke.
+  uint64_t led_epoch = 0; ///< In which this node now believes to lead the shard; 0: it does not.
   ec failure = ec::none;
   bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
   bool is_behind = false;   ///< Its shard is, so acknowledgements may be late.

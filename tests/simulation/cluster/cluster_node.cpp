@@ -296,11 +296,14 @@ void cluster_node::carry(name from, writer_id as, actions&& what) {
     hand_to_replica(from, std::move(x), [this](append& y) { take(y.group, std::move(y)); });
   }
   for (auto& x : what.loads) {
-    auto source = core::source_of(x, [this](group_id y) { return has_current(y); });
+    auto source =
+      core::source_of(x, reads_of(x.group), [this](group_id y) { return has_current(y); });
     if (source == core::load_source::replica)
       hand_to_replica(from, std::move(x), [this, as](load& y) { take(y.group, std::move(y), as); });
     else if (source == core::load_source::fetcher)
       hand(from, {'F', 0, 0}, [this, as, x = std::move(x)] { begin_fetch(as, x); });
+    else if (x.unconfirmed && reads_of(x.group).leads_with_all_rows())
+      read_above(x.group, floor_of(x.group, x), from, as, std::move(x));
     else
       hand(from, {'H', 0, 0}, [this, as, x = std::move(x)]() mutable { read(as, std::move(x)); });
   }

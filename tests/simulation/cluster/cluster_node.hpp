@@ -116,6 +116,7 @@ public:
     run(time, std::move(what));
   }
   void carry(name from, writer_id as, actions&& what);
+  const core::shared_read_view& reads_of(group_id x) const;
   void fence(shard_id shard, writer_id writer);
   void send_on(shard_id shard, node_id leader, node_mails&& what);
   void send_on(name from, node_id to, node_message&& what);
@@ -239,6 +240,8 @@ private:
   void take(group_id of, load&& x, writer_id reader);
   void answer(writer_id to, std::variant<rows, committed> x);
   void read(writer_id to, load&& x);
+  uint64_t floor_of(group_id of, const load& x) const;
+  void read_above(group_id of, uint64_t floor, name from, writer_id to, load&& x);
   void write_soon();
   void write_batch();
   ec write_journal();

@@ -76,12 +76,35 @@ void cluster_node::take(group_id of, load&& x, writer_id reader) {
   if (world_.setting.mutations.read_without_asking)
     return read(reader, std::move(x));
   at.core->add(++at.tickets, x.unconfirmed);
-  auto floor = world_.acknowledged[of];
-  if (x.unconfirmed) // It may lack what another leader has acknowledged.
-    floor = std::min(floor, at.handed);
+  auto floor = floor_of(of, x);
   at.loads.emplace(at.tickets, std::pair{std::move(x), floor});
   at.readers.emplace(at.tickets, reader);
   flush_soon(of);
+}
+
+const core::shared_read_view& cluster_node::reads_of(group_id x) const {
+  static const core::shared_read_view none;
+  auto at = groups_.find(x);
+  return at == groups_.end() ? none : at->second.reads;
+}
+
+/// Returns the last entry that a load of the group must see. An unconfirmed one may lack
+/// what another leader has acknowledged.
+uint64_t cluster_node::floor_of(group_id of, const load& x) const {
+  auto floor = world_.acknowledged[of];
+  return x.unconfirmed ? std::min(floor, groups_.at(of).handed) : floor;
+}
+
+void cluster_node::read_above(group_id of, uint64_t floor, name from, writer_id to, load&& x) {
+  hand(from, {'H', 0, 0}, [this, of, to, floor, what = std::move(x)]() mutable {
+    if (applied_row(disk_, of) < floor)
+      throw cluster_violation{"I7: a read of shard " + std::to_string(of.value)
+                              + " is older than what was acknowledged: "
+                              + std::to_string(applied_row(disk_, of)) + " and not "
+                              + std::to_string(floor) + "; " + state_of(of)};
+    ++world_.counts.of["reads"];
+    read(to, std::move(what));
+  });
 }
 
 void cluster_node::carry_out(group_id of, core::replica_actions&& out) {
@@ -141,15 +164,7 @@ void cluster_node::carry_out(group_id of, core::replica_actions&& out) {
   for (auto ticket : out.readable) {
     auto [what, floor] = at.loads.extract(ticket).mapped();
     auto reader = at.readers.extract(ticket).mapped();
-    hand(self, {'H', 0, 0}, [this, of, reader, floor = floor, what = std::move(what)]() mutable {
-      if (applied_row(disk_, of) < floor)
-        throw cluster_violation{"I7: a read of shard " + std::to_string(of.value)
-                                + " is older than what was acknowledged: "
-                                + std::to_string(applied_row(disk_, of)) + " and not "
-                                + std::to_string(floor) + "; " + state_of(of)};
-      ++world_.counts.of["reads"];
-      read(reader, std::move(what));
-    });
+    read_above(of, floor, self, reader, std::move(what));
   }
   for (auto ticket : out.refused) {
     auto token = at.loads.extract(ticket).mapped().first.token;

@@ -375,21 +375,6 @@ BOOST_FIXTURE_TEST_CASE(an_answer_does_not_wait_behind_a_cursor, lazy_append) {
   BOOST_TEST(rows_at(leader()) == rows + 1);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_confirmed_leader_answers_alone_unless_rows_are_pending, lazy_append) {
-  auto answers_alone = [this](uint64_t number) {
-    append check{shard, leading().role.term, {8}, number, {}};
-    check.leader_confirmed = true;
-    replica_actions out;
-    leading().core->add(std::move(check), out);
-    auto result = out.answers.size() == 1 && out.answers[0].second.code == ec::none;
-    flush(std::move(out));
-    return result;
-  };
-  BOOST_TEST(!answers_alone(2));
-  BOOST_TEST(rows_at(leader()) == rows + 1);
-  BOOST_TEST(answers_alone(3));
-}
-
 BOOST_AUTO_TEST_CASE(who_was_alone_leads_at_once_and_keeps_its_rows) {
   nodes x{200};
   x.run(step * 2);

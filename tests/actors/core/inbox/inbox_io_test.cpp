@@ -64,6 +64,22 @@ BOOST_AUTO_TEST_CASE(an_answer_from_memory_waits_until_the_state_is_known_to_be_
   BOOST_TEST(is_answered(4));
 }
 
+BOOST_AUTO_TEST_CASE(a_confirmed_leader_answers_alone_only_while_it_leads) {
+  state.in_cluster = true;
+  auto answers_alone = [this](uint64_t led_epoch) {
+    auto request = asked(4);
+    request.leader_confirmed = true;
+    state.led_epoch = led_epoch;
+    io.take(committed{out.appends.size()});
+    auto before = out.appends.size();
+    io.answer_from_memory(request, wire::done{});
+    return out.appends.size() == before && io.empty_commits();
+  };
+  BOOST_TEST(answers_alone(state.epoch));
+  BOOST_TEST(!answers_alone(0));
+  BOOST_TEST(!answers_alone(state.epoch + 1));
+}
+
 BOOST_AUTO_TEST_CASE(who_asked_for_a_write_that_is_refused_hears_of_it) {
   state.in_cluster = true;
   io.commit_for(asked(4), {}, [] { BOOST_ERROR("it is not durable"); });
