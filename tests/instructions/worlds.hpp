@@ -92,6 +92,7 @@ public:
 
   member(std::shared_ptr<store> where, node_id self, const std::shared_ptr<const cluster_map>& map)
       : client_fixture(std::move(where), self, 1) {
+    dir->health.begin({self, *map, {}});
     for (size_t i = 0; i < group_count; ++i)
       dir->replicas.push_back(
         system.spawn(replica, shard_id{static_cast<uint8_t>(i)}, map, 1, dir, database));
@@ -160,8 +161,10 @@ public:
         if (x != y)
           x->meet(*y);
     beat();
-    while (!first().leads_everything()) { // Only its time passes: it calls all elections.
-      first().scheduler.advance_time(limits::raft_tick);
+    for (int ticks = 0; !first().leads_everything(); ++ticks) {
+      if (ticks == 1000)
+        throw std::runtime_error("the nodes elect no leader");
+      first().scheduler.advance_time(limits::raft_tick); // So only this node calls elections.
       beat();
     }
   }
