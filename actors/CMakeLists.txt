@@ -27,7 +27,7 @@ parley_unit(parley_inbox people core/inbox/queries/*.cpp core/inbox/erasing/*.cp
 target_link_libraries(parley_inbox PUBLIC parley_settings)
 
 parley_library(parley_session core/session/*.cpp EXCEPT "jwt|key_ring")
-parley_library(parley_shard core/shard/*.cpp core/cluster/*.cpp EXCEPT "cluster/replica")
+parley_library(parley_shard core/shard/*.cpp core/cluster/*.cpp EXCEPT "cluster/(replica|cached_read)")
 
 add_library(parley_core INTERFACE)
 foreach(SUBJECT parley_room parley_inbox parley_session parley_shard)
@@ -70,7 +70,8 @@ target_link_libraries(parley_jwt
   PRIVATE nlohmann_json::nlohmann_json OpenSSL::Crypto)
 
 # The decisions that see the store: of files beside it, and around a Raft group.
-parley_library(parley_replica core/files/*.cpp core/cluster/replica*.cpp)
+parley_library(parley_replica core/files/*.cpp core/cluster/replica*.cpp
+  core/cluster/cached_read.cpp)
 target_link_libraries(parley_replica PUBLIC parley_shard parley_objects)
 
 # The actors that carry them.

@@ -174,7 +174,7 @@ cluster::cluster(node_network& network, const node_options& options, const clust
       network_.system().spawn(replica, group_id{static_cast<uint8_t>(i)}, map, life, dir_, disk));
   for (size_t i = 0; i < shard_count; ++i)
     dir_->journals[i] = dir_->replicas[i];
-  dir_->fetcher = network_.system().spawn(fetcher, dir_);
+  dir_->fetcher = network_.system().spawn(fetcher, dir_, disk);
   dir_->founded_with = start.founded_with;
   dir_->incarnation_id = incarnation::unknown;
   identity_sink learn = [secrets, dir = dir_.get()](const cluster_map& x) {

@@ -4,7 +4,7 @@
 
 namespace parley {
 
-status run_query(const store& from, const query& what, std::vector<row>& out) {
+status run_query(const row_view& from, const query& what, std::vector<row>& out) {
   size_t bytes = 0;
   auto add = [&](std::string_view k, std::string_view value) {
     if (out.size() == what.max_rows || (!out.empty() && bytes + value.size() > what.max_bytes))

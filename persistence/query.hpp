@@ -8,6 +8,6 @@
 namespace parley {
 
 /// Reads what an actor asked of history, no more than the query allows.
-status run_query(const store& from, const query& what, std::vector<row>& out);
+status run_query(const row_view& from, const query& what, std::vector<row>& out);
 
 } // namespace parley

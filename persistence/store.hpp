@@ -84,6 +84,12 @@ public:
   /// The rows as they are now, for as long as the result lives, which must not
   /// be longer than the store.
   virtual std::unique_ptr<const row_view> snapshot() const = 0;
+
+  /// Returns a short-lived view whose reads never wait for the disk, or null if the store has none.
+  /// A read that would wait ends with `retry`, and the rows that it has shown may be incomplete.
+  virtual std::unique_ptr<const row_view> cached_view() const {
+    return nullptr;
+  }
 };
 
 /// The value of one row; nothing if it does not exist. One that cannot be read may

@@ -7,8 +7,9 @@
 
 namespace parley {
 
-void fetcher_state::start(directory_ptr of_node) {
+void fetcher_state::start(directory_ptr of_node, std::shared_ptr<const store> disk) {
   dir = std::move(of_node);
+  disk_ = std::move(disk);
   auto place_of = [this](group_id id) {
     auto& group = dir->groups[id.value];
     auto leader = group.leader.load();
@@ -53,6 +54,8 @@ void fetcher_state::carry_out(core::fetcher_actions&& out) {
   for (auto& [group, x] : out.loads)
     if (x.latest)
       self->send(dir->replicas[group.value], std::move(x));
+    else if (auto found = core::read_cached(*disk_, x))
+      self->send(self, *std::move(found));
     else
       self->send(dir->history_of({group.value}), std::move(x));
   for (auto& [to, message] : out.messages)
@@ -62,9 +65,9 @@ void fetcher_state::carry_out(core::fetcher_actions&& out) {
     caf::anon_send(readers_.extract(ticket).mapped(), std::move(found));
 }
 
-fetcher_actor::behavior_type fetcher(self_of<fetcher_actor, fetcher_state> self,
-                                     directory_ptr dir) {
-  self->state.start(std::move(dir));
+fetcher_actor::behavior_type fetcher(self_of<fetcher_actor, fetcher_state> self, directory_ptr dir,
+                                     std::shared_ptr<const store> disk) {
+  self->state.start(std::move(dir), std::move(disk));
   return {
     [self](load& x) { self->state.begin(x); },
     [self](rows& x) { self->state.add(std::move(x)); },

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/cluster/cached_read.hpp"
 #include "actors/core/cluster/fetcher.hpp"
 #include "actors/directory.hpp"
 
@@ -23,7 +24,7 @@ struct fetcher_state {
     // nop
   }
 
-  void start(directory_ptr of_node);
+  void start(directory_ptr of_node, std::shared_ptr<const store> disk);
   void begin(const load& x);
   void add(rows&& x);
   void hear(const peer_message& x);
@@ -35,12 +36,14 @@ struct fetcher_state {
 private:
   void carry_out(core::fetcher_actions&& out);
 
+  std::shared_ptr<const store> disk_;
   std::optional<core::fetcher> core_;
   std::unordered_map<core::fetch_ticket, reader_actor> readers_;
   core::fetch_ticket tickets_ = 0;
 };
 
 /// Spawned by the composition root.
-fetcher_actor::behavior_type fetcher(self_of<fetcher_actor, fetcher_state> self, directory_ptr dir);
+fetcher_actor::behavior_type fetcher(self_of<fetcher_actor, fetcher_state> self, directory_ptr dir,
+                                     std::shared_ptr<const store> disk);
 
 } // namespace parley

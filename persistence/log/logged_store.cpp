@@ -161,6 +161,10 @@ public:
     return tails_.snapshot();
   }
 
+  std::unique_ptr<const row_view> cached_view() const override {
+    return tails_.cached_view();
+  }
+
   // -- the disk
 
   bool has_space() const override {

@@ -13,7 +13,7 @@ namespace parley {
 
 namespace {
 
-/// The tails and RocksDB as they were at one moment.
+/// The tails as they were at one moment, over a view of RocksDB.
 class tail_snapshot final : public row_view {
 public:
   tail_snapshot(std::vector<std::shared_ptr<const tail>> tails, tail::version as_of,
@@ -199,6 +199,12 @@ std::unique_ptr<const row_view> tail_queue::snapshot() const {
   tail::version as_of = 0;
   auto tails = hold(as_of);
   return std::make_unique<tail_snapshot>(*tails, as_of, sorted_.snapshot());
+}
+
+std::unique_ptr<const row_view> tail_queue::cached_view() const {
+  tail::version as_of = 0;
+  auto tails = hold(as_of);
+  return std::make_unique<tail_snapshot>(*tails, as_of, sorted_.cached_view());
 }
 
 void tail_queue::count_into(rocks_metrics& x) const {

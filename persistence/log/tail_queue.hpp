@@ -63,6 +63,7 @@ public:
   status read(const std::function<status(const row_view&)>& read) const;
 
   std::unique_ptr<const row_view> snapshot() const;
+  std::unique_ptr<const row_view> cached_view() const;
 
   /// Adds the tails' memory and the waits of writers.
   void count_into(rocks_metrics& x) const;

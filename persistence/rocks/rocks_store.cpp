@@ -16,6 +16,7 @@
 #include "persistence/rocks/rocks_shrink.hpp"
 #include "persistence/rocks/rocks_tuning.hpp"
 #include "persistence/rocks/rocks_wal_cache.hpp"
+#include "schema/limits/cluster.hpp"
 #include "schema/record.hpp"
 
 #include <rocksdb/convenience.h>
@@ -190,15 +191,15 @@ public:
   }
 
   status get(const key& at, const visitor& visit) const override {
-    return get(nullptr, at, visit);
+    return get(rocksdb::ReadOptions{}, at, visit);
   }
 
   status scan(const key_range& range, const visitor& visit) const override {
-    return scan(nullptr, range, visit);
+    return scan(rocksdb::ReadOptions{}, range, visit);
   }
 
   status last(const key_range& range, const visitor& visit) const override {
-    return last(nullptr, range, visit);
+    return last(rocksdb::ReadOptions{}, range, visit);
   }
 
   status get_durable(const key& at, const visitor& visit) const override {
@@ -232,42 +233,37 @@ public:
   }
 
   std::unique_ptr<const row_view> snapshot() const override;
-
-  // As of a moment; now, if there is none.
-
-  status get(const rocksdb::Snapshot* moment, const key& at, const visitor& visit) const {
-    rocksdb::ReadOptions options;
-    options.snapshot = moment;
-    return get(options, at, visit);
-  }
+  std::unique_ptr<const row_view> cached_view() const override;
 
   status get(const rocksdb::ReadOptions& options, const key& at, const visitor& visit) const {
     rocksdb::PinnableSlice value;
     auto result = db_->Get(options, family_of(at), slice(at.bytes()), &value);
     if (result.ok())
       presenter{visit}(at.bytes(), view(value));
-    return result.ok() || result.IsNotFound() ? status{} : failed(result);
+    return result.IsNotFound() ? status{} : status_of_read(result);
   }
 
-  status scan(const rocksdb::Snapshot* moment, const key_range& range, const visitor& visit) const {
+  status scan(const rocksdb::ReadOptions& options, const key_range& range,
+              const visitor& visit) const {
     auto end = slice(range.to.bytes());
-    auto i = iterate(moment, range, &end);
+    auto i = iterate(options, range, &end);
     presenter show{visit};
     for (i->Seek(slice(range.from.bytes())); i->Valid(); i->Next())
       if (!show(view(i->key()), view(i->value())))
         break;
-    return i->status().ok() ? status{} : failed(i->status());
+    return status_of_read(i->status());
   }
 
-  status last(const rocksdb::Snapshot* moment, const key_range& range, const visitor& visit) const {
-    auto i = iterate(moment, range, nullptr);
+  status last(const rocksdb::ReadOptions& options, const key_range& range,
+              const visitor& visit) const {
+    auto i = iterate(options, range, nullptr);
     auto end = last_in(range);
     i->SeekForPrev(slice(end.bytes()));
     if (i->Valid() && view(i->key()) == range.to.bytes())
       i->Prev();
     if (i->Valid() && view(i->key()) >= range.from.bytes())
       presenter{visit}(view(i->key()), view(i->value()));
-    return i->status().ok() ? status{} : failed(i->status());
+    return status_of_read(i->status());
   }
 
   rocks_metrics metrics() const override {
@@ -341,6 +337,12 @@ private:
     return families;
   }
 
+  status status_of_read(const rocksdb::Status& x) const {
+    if (x.IsIncomplete()) // Only in cached_view().
+      return {ec::retry, "the rows are not in memory"};
+    return x.ok() ? status{} : failed(x);
+  }
+
   /// Damage comes with the name of the file, and what to do.
   status failed(const rocksdb::Status& why) const {
     if (why.IsNoSpace())
@@ -372,10 +374,8 @@ private:
     return handles_[shard < shard_count ? 1 + shard * count / shard_count : 0];
   }
 
-  std::unique_ptr<rocksdb::Iterator> iterate(const rocksdb::Snapshot* moment,
-                                             const key_range& range, const Slice* end) const {
-    rocksdb::ReadOptions options;
-    options.snapshot = moment;
+  std::unique_ptr<rocksdb::Iterator> iterate(rocksdb::ReadOptions options, const key_range& range,
+                                             const Slice* end) const {
     options.iterate_upper_bound = end;
     options.prefix_same_as_start = within_owner(range);
     options.total_order_seek = !options.prefix_same_as_start;
@@ -468,38 +468,49 @@ private:
   mutable rocksdb::Status damage_; ///< The first that was found in a file.
 };
 
-/// What rocks_store was at one moment.
-class rocks_snapshot final : public row_view {
+/// Reads a rocks_store with these options. It owns their snapshot, if they have one.
+class rocks_view final : public row_view {
 public:
-  rocks_snapshot(const rocks_store& rows, rocksdb::DB& db)
-      : rows_(rows), db_(db), moment_(db.GetSnapshot()) {
+  rocks_view(const rocks_store& rows, rocksdb::DB& db, rocksdb::ReadOptions options)
+      : rows_(rows), db_(db), options_(std::move(options)) {
     // nop
   }
 
-  ~rocks_snapshot() override {
-    db_.ReleaseSnapshot(moment_);
+  ~rocks_view() override {
+    if (options_.snapshot != nullptr)
+      db_.ReleaseSnapshot(options_.snapshot);
   }
 
   status get(const key& at, const visitor& visit) const override {
-    return rows_.get(moment_, at, visit);
+    return rows_.get(options_, at, visit);
   }
 
   status scan(const key_range& range, const visitor& visit) const override {
-    return rows_.scan(moment_, range, visit);
+    return rows_.scan(options_, range, visit);
   }
 
   status last(const key_range& range, const visitor& visit) const override {
-    return rows_.last(moment_, range, visit);
+    return rows_.last(options_, range, visit);
   }
 
 private:
   const rocks_store& rows_;
   rocksdb::DB& db_;
-  const rocksdb::Snapshot* moment_;
+  rocksdb::ReadOptions options_;
 };
 
 std::unique_ptr<const row_view> rocks_store::snapshot() const {
-  return std::make_unique<rocks_snapshot>(*this, *db_);
+  rocksdb::ReadOptions options;
+  options.snapshot = db_->GetSnapshot();
+  return std::make_unique<rocks_view>(*this, *db_, options);
+}
+
+std::unique_ptr<const row_view> rocks_store::cached_view() const {
+  rocksdb::ReadOptions options;
+  options.read_tier = rocksdb::kBlockCacheTier;
+  options.background_purge_on_iterator_cleanup = true;
+  options.max_skippable_internal_keys = limits::cached_read_skips;
+  return std::make_unique<rocks_view>(*this, *db_, options);
 }
 
 using way_to_open = rocksdb::Status (rocks_store::*)(const std::string& path, const rocks_options&,

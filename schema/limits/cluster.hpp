@@ -47,6 +47,12 @@ inline constexpr auto fetch_within = 2s;
 inline constexpr auto node_read_within = 500ms;
 inline constexpr size_t node_read_bytes = 1 << 20;
 
+/// The fetcher reads rows that are in memory by itself, on a thread that Raft needs too. It leaves
+/// a load to `history` if that has more queries or bytes, or if a query skips more deleted rows.
+inline constexpr size_t cached_read_queries = 128;
+inline constexpr size_t cached_read_bytes = 16 << 10;
+inline constexpr size_t cached_read_skips = 64;
+
 /// Clients that were refused at the handshake of TLS are logged at most this
 /// often, with their number.
 inline constexpr auto log_refused_every = 1s;

@@ -100,7 +100,7 @@ inline status write_behind(store& to, const effect& change) {
 }
 
 /// The numbers in a range, in order.
-inline std::vector<uint64_t> numbers(const store& from, const key_range& range) {
+inline std::vector<uint64_t> numbers(const row_view& from, const key_range& range) {
   std::vector<uint64_t> result;
   auto done = from.scan(range, [&result](std::string_view, std::string_view value) {
     result.push_back(number_in(value));

@@ -46,7 +46,7 @@ def post(node: Node, token: str, method: str, path: str, body: dict[str, Any],
 
 def send_quietly(node: Node, token: str, seconds: float) -> list[int]:
     with concurrent.futures.ThreadPoolExecutor(200) as pool:
-        sends = []
+        sends: list[concurrent.futures.Future[int]] = []
         until = time.time() + seconds
         while time.time() < until:
             path = f"conversations/id:{1 + len(sends) % 19}/messages"

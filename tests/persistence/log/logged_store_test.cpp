@@ -42,6 +42,21 @@ BOOST_AUTO_TEST_CASE(a_node_of_a_cluster_begins_it_when_all_have_agreed) {
   BOOST_TEST(messages() == 1u);
 }
 
+BOOST_AUTO_TEST_CASE(a_cached_view_has_all_rows_or_says_that_they_are_not_in_memory) {
+  auto all = keys::messages(conversation_in(3), 1, UINT32_MAX);
+  begin();
+  write_messages(1, 3);
+  BOOST_TEST(numbers(*rows->cached_view(), all).size() == 3u);
+  BOOST_REQUIRE(compact(*rows).ok());
+  BOOST_REQUIRE(open().ok());
+  write_messages(4, 4);
+  auto ignore = [](auto, auto) { return true; };
+  BOOST_TEST((rows->cached_view()->scan(all, ignore).code == ec::retry));
+  BOOST_TEST((rows->cached_view()->get(message(2), ignore).code == ec::retry));
+  BOOST_TEST(messages() == 4u);
+  BOOST_TEST(numbers(*rows->cached_view(), all).size() == 4u);
+}
+
 BOOST_AUTO_TEST_CASE(a_later_format_that_is_only_in_the_log_is_refused) {
   begin();
   BOOST_REQUIRE(write(*rows, put(keys::format(), 77)).ok());
