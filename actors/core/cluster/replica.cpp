@@ -75,6 +75,7 @@ void replica::add(append&& x, replica_actions& out) {
   if (to.writers.empty())
     to.sent_at = x.sent_at;
   to.writers[x.writer] = x.number;
+  to.is_due = to.is_due || !x.droppable || !x.may_wait;
 }
 
 /// Of this node's disk nothing is left but the reserve: that is for what other
@@ -107,6 +108,7 @@ void replica::refuse_from_now_on(writer_id x) {
   refused_.insert(x);
   // An entry of its own kind: whatever the writer proposed is in the log before it.
   batch_for(0).fences.push_back(x);
+  end_waiting();
 }
 
 void replica::add(load_ticket x, bool unconfirmed) {
@@ -129,6 +131,12 @@ void replica::flush(raft::moment now, replica_actions& out) {
   carry_out();
 }
 
+/// Droppable appends have waited long enough for an entry that is needed anyway.
+void replica::end_waiting() {
+  if (!pending_.empty() && !pending_.back().is_lazy())
+    pending_.back().is_due = true;
+}
+
 void replica::propose() {
   if (!settling_.empty())
     confirm_settled();
@@ -143,7 +151,7 @@ void replica::propose() {
       pending_.pop_front();
       continue;
     }
-    if (next.is_lazy() && pending_.size() == 1 && now_ < next.begun + limits::lazy_append_waits)
+    if (!next.is_due && pending_.size() == 1 && now_ < next.begun + limits::lazy_append_waits)
       return;
     if (next.asks_only() && proposed_.empty()) {
       asking_.emplace(++tokens_, std::move(next));
@@ -191,6 +199,7 @@ void replica::tick(raft::moment now, replica_actions& out) {
   if (withholds_role_ && options_.may_lead())
     tell_role();
   resign_if_unfit();
+  end_waiting();
   steer();
   announce();
   propose();

@@ -186,6 +186,7 @@ private:
     size_t bytes = 0;
     std::map<writer_id, uint64_t> writers{}; ///< And their last append in it, lazy ones apart.
     std::vector<writer_id> fences{};
+    bool is_due = false; ///< Otherwise it has only droppable appends, and waits for the next tick.
 
     /// Returns true if nobody waits for it, so that it may wait for other appends.
     bool is_lazy() const noexcept {
@@ -209,6 +210,7 @@ private:
   void hand_to_journal(effect&& what, uint64_t write, bool behind);
   raft::moment election_timeout() const;
   void open_group();
+  void end_waiting();
   void propose();
   void confirm();
   void carry_out();

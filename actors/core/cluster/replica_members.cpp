@@ -170,6 +170,10 @@ void replica::put_off_handing_over() {
 }
 
 void replica::name_heir(node_id x) {
+  end_waiting();
+  propose(); // The heir would never get these.
+  if (!group_)
+    return;
   heir_ = x;
   heir_until_ = now_ + election_timeout();
   hand_over();

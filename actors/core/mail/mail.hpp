@@ -106,7 +106,7 @@ struct append {
   bool behind = false;                 ///< The rows are in a log already: store::write_behind.
   bool lazy = false;                   ///< It is droppable, too.
   std::chrono::microseconds sent_at{}; ///< By the steady clock; 0: nobody measures.
-  bool may_wait = false; ///< For another append's sync, up to limits::shared_sync_wait.
+  bool may_wait = false; ///< For another append's sync, or if it is droppable for its entry.
 };
 
 /// Everything up to `upto` is durable, or can be read if it was written behind;

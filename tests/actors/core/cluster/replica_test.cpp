@@ -375,6 +375,16 @@ BOOST_FIXTURE_TEST_CASE(an_answer_does_not_wait_behind_a_cursor, lazy_append) {
   BOOST_TEST(rows_at(leader()) == rows + 1);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_droppable_write_waits_for_another_entry_until_the_next_tick,
+                        lazy_append) {
+  append disconnect{shard, leading().role.term, {8}, 2, {}, true};
+  disconnect.may_wait = true;
+  give(std::move(disconnect));
+  BOOST_TEST((leading().answers == 0u && rows_at(leader()) == rows));
+  run(step);
+  BOOST_TEST((leading().answers == 1u && rows_at(leader()) == rows + 1));
+}
+
 BOOST_AUTO_TEST_CASE(who_was_alone_leads_at_once_and_keeps_its_rows) {
   nodes x{200};
   x.run(step * 2);
