@@ -184,7 +184,7 @@ void gather_state(const directory& dir, gathering& out) {
             seconds(stuck.oldest));
   out.counter("parley_requests_shed_total",
               "Requests that admission control has refused with `overloaded`.",
-              number(dir.requests_shed.load()));
+              number(dir.admission.refused()));
   out.gauge("parley_shards_behind",
             "Shards whose requests wait long enough for admission control to limit their queue.",
             number(dir.admission.shards_behind()));

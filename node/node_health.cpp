@@ -34,7 +34,7 @@ void node::look_at_load() {
     dir_->admission.set_max_delay(
       max_queue_delay_ + std::chrono::milliseconds{hook != nullptr ? hook->timeout_ms : 0});
   dir_->admission.update(steady_time());
-  overload_log_.look(dir_->requests_shed, dir_->admission.shards_behind(), steady_time());
+  overload_log_.look(dir_->admission.refused(), dir_->admission.shards_behind(), steady_time());
 }
 
 core::cluster_seen node::look_at_cluster() const {

@@ -17,9 +17,12 @@ inline constexpr auto max_queue_delay = 1000ms;
 /// margin covers the error of the estimate.
 inline constexpr double queue_delay_margin = 1.1;
 
-/// The lightest tenants and connections may wait longer by these multiples, so they are still
-/// admitted while heavier ones keep the queue at their own limit.
-inline constexpr double light_tenant_headroom = 1.0;
+/// While a node refuses requests, it keeps its queues at this share of the delay. That leaves room
+/// for the times in which it is slower, such as those of a compaction.
+inline constexpr double queue_share_while_refusing = 0.65;
+
+/// The lightest connections may wait longer by this multiple, so they are still admitted while
+/// heavier ones keep the queue at their own limit.
 inline constexpr double light_connection_headroom = 0.2;
 
 /// Unanswered requests that the shards that are behind may always have together, and each of them.
@@ -46,6 +49,11 @@ inline constexpr auto sockets_may_wait = 100ms;
 /// A refused connection pauses for a random time in this range.
 inline constexpr auto overload_pause_min = 1000ms;
 inline constexpr auto overload_pause_max = 2000ms;
+
+/// A refusal costs about half as much as a message. So connections with many requests pause longer,
+/// up to this time, while the node refuses more than this many requests for each that it answers.
+inline constexpr auto longest_overload_pause = 30s;
+inline constexpr double refusals_per_answer = 0.25;
 
 /// Tenants are hashed into this many counters. Two that share one are treated as one.
 inline constexpr size_t tenant_counters = 1024;

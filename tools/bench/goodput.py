@@ -5,8 +5,9 @@
     sudo tools/bench/goodput.py --off       without admission control
 
 The node gets a share of the first core, and the swarm the second core. Each row has a new node.
-First senders that wait for their answers find the node's peak. Then an open loop offers that rate,
-and five times as much. Meanwhile the backend of another tenant sends over HTTP, ten times a second.
+First each sender keeps one message in flight, which saturates the node. With 16 and no admission
+control they find its peak. Then an open loop offers that rate, and five times as much. Meanwhile
+the backend of another tenant sends over HTTP, ten times a second.
 It needs root, for a cgroup.
 """
 import argparse
@@ -55,11 +56,11 @@ def send_quietly(node: Node, token: str, seconds: float) -> list[int]:
     return [x.result() for x in sends]
 
 
-def measure(args: argparse.Namespace, *load: str) -> Row:
+def measure(args: argparse.Namespace, *load: str, off: bool) -> Row:
     with tempfile.TemporaryDirectory(prefix="parley-overload-", dir=args.scratch) as directory:
         node = Node(directory, 1, core=0)
         try:
-            node.start(*(["--max-queue-delay", "0"] if args.off else []))
+            node.start(*(["--max-queue-delay", "0"] if off else []))
             token = node.ctl("key", "add", "shop", "backend", "--scope", "users", "--scope",
                              "act").stdout.split()[1]
             for user in range(20):
@@ -84,7 +85,7 @@ def show(name: str, row: Row) -> None:
     seen = row.seen
     wrong = sum(seen[x] for x in ("lost", "missing", "duplicated", "reordered"))
     refused = sum(x >= 300 for x in row.quiet_statuses)
-    print(f"| {name} | {seen['sent'] / seen['seconds']:.0f} | {row.goodput:.0f} "
+    print(f"| {name} | {row.goodput:.0f} "
           f"| {seen['round_trip_us']['p99'] / 1000:.0f} | {row.memory_mib:.0f} "
           f"| {seen['errors'].get('overloaded', 0)} | {refused} of {len(row.quiet_statuses)} "
           f"| {wrong if seen['drained'] else 'not drained'} |", flush=True)
@@ -100,12 +101,14 @@ def main() -> None:
     parser.add_argument("--off", action="store_true")
     parser.add_argument("--scratch", default="/var/tmp", metavar="DIR")
     args = parser.parse_args()
-    print("| load | offered a second | goodput | p99 of accepted sends, ms | peak MiB | overloaded "
-          "| quiet tenant refused | lost, duplicated or reordered |\n" + "|---" * 8 + "|")
-    peak = measure(args, "--window", "4")
-    show("closed loop", peak)
+    print("| load | goodput | p99 of accepted sends, ms | peak MiB | overloaded "
+          "| quiet tenant refused | lost, duplicated or reordered |\n" + "|---" * 7 + "|")
+    show("saturated", measure(args, "--window", "1", off=args.off))
+    peak = measure(args, "--window", "16", off=True)
+    show("peak", peak)
     for times in 1, args.times:
-        show(f"{times:g} times", measure(args, "--open-loop", "--rate", str(times * peak.goodput)))
+        rate = str(times * peak.goodput)
+        show(f"{times:g} times", measure(args, "--open-loop", "--rate", rate, off=args.off))
 
 
 if __name__ == "__main__":

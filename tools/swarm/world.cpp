@@ -23,7 +23,8 @@ constexpr auto paced_tick_every = 1ms;
 } // namespace
 
 world::world(options run)
-    : how(std::move(run)), pace(how.open_loop ? SIZE_MAX : how.window, how.rate),
+    : how(std::move(run)),
+      pace(how.open_loop ? client::options{}.max_messages : how.window, how.rate),
       random(random_number()), work_(context.get_executor()) {
   // nop
 }

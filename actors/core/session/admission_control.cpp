@@ -1,6 +1,7 @@
 #include "actors/core/session/admission_control.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 #include <numeric>
 #include <utility>
@@ -24,9 +25,9 @@ size_t admission_control::shards_behind() const noexcept {
 bool admission_control::has_room(ticket x, size_t unanswered) const noexcept {
   auto answered = answered_[x.shard.value].load();
   auto queue = accepted_[x.shard.value].load() - answered;
-  auto tenant_weight =
-    std::min(static_cast<double>(of_tenants_[x.tenant].load()) / heaviest_tenant_.load(), 1.0);
-  auto multiple = limits::queue_delay_margin + limits::light_tenant_headroom * (1 - tenant_weight)
+  auto times_lighter =
+    std::max(heaviest_tenant_.load() / (1.0 + of_tenants_[x.tenant].load()), 1.0);
+  auto multiple = limits::queue_delay_margin * std::sqrt(times_lighter)
                   + limits::light_connection_headroom / static_cast<double>(1 + unanswered);
   auto limit = limits_[x.shard.value].load();
   return limit == 0 || queue < limit * multiple;
@@ -49,6 +50,7 @@ void admission_control::update(time now) {
 void admission_control::take_sample(time now) {
   auto& x = samples_[samples_taken_++ % samples_.size()];
   x.at = now;
+  x.refused = refused();
   for (size_t shard = 0; shard < shard_count; ++shard) {
     x.answered[shard] = answered_[shard].load();
     x.accepted[shard] = accepted_[shard].load();
@@ -78,15 +80,19 @@ void admission_control::follow_episode(size_t shard, time max_delay) {
 /// A shard's rate follows its part of the queue. So each may have the average of those that are
 /// behind, or else one that was unlucky would starve.
 void admission_control::set_limits(time max_delay) {
+  auto is_refusing = latest().refused != older_by(limits::queue_limit_kept).refused;
+  auto delay =
+    duration_cast<time>(max_delay * (is_refusing ? limits::queue_share_while_refusing : 1));
   std::array<double, shard_count> capacities{};
   size_t behind = 0;
   for (size_t shard = 0; shard < shard_count; ++shard)
     if (latest().at < episodes_[shard].ends) {
-      capacities[shard] = answers_within(max_delay, shard);
+      capacities[shard] = answers_within(delay, shard);
       ++behind;
     }
   auto total =
     std::max<double>(std::reduce(capacities.begin(), capacities.end()), limits::min_queue_total);
+  follow_refusals(behind == 0 ? 0 : total / std::chrono::duration<double>{delay}.count());
   auto least = std::max<double>(total / static_cast<double>(std::max<size_t>(behind, 1)),
                                 limits::min_queue_per_shard);
   uint32_t heaviest = 1;
@@ -97,6 +103,19 @@ void admission_control::set_limits(time max_delay) {
     limits_[shard] = latest().at < episodes_[shard].ends
                        ? static_cast<uint32_t>(std::max(capacities[shard], least))
                        : 0;
+}
+
+/// The backlog drains with the passing time. Without a rate, no shard is behind any more.
+void admission_control::follow_refusals(double answer_rate) {
+  if (answer_rate == 0) {
+    refused_backlog_ = time{};
+    return;
+  }
+  auto& before = older_by(limits::queue_sampled_every);
+  std::chrono::duration<double> added{static_cast<double>(latest().refused - before.refused)
+                                      / (answer_rate * limits::refusals_per_answer)};
+  auto backlog = refused_backlog() + duration_cast<time>(added) - (latest().at - before.at);
+  refused_backlog_ = std::clamp<time>(backlog, {}, limits::longest_overload_pause);
 }
 
 /// The time before the episode counts if its rate was higher, so a short stall refuses nothing.

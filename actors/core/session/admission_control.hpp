@@ -60,6 +60,19 @@ public:
 
   size_t shards_behind() const noexcept;
 
+  void count_refusal() noexcept {
+    refused_.fetch_add(1, std::memory_order_relaxed);
+  }
+
+  uint64_t refused() const noexcept {
+    return refused_.load();
+  }
+
+  /// Returns the time in which the refused requests may return, without crowding out the answers.
+  time refused_backlog() const noexcept {
+    return refused_backlog_.load(std::memory_order_relaxed);
+  }
+
   /// Samples the queues if that is due. Requests cause that, so an idle node must call it.
   void update(time now);
 
@@ -67,6 +80,7 @@ private:
   /// The counts wrap around.
   struct sample {
     time at{};
+    uint64_t refused = 0;
     std::array<uint32_t, shard_count> accepted{};
     std::array<uint32_t, shard_count> answered{};
 
@@ -85,6 +99,7 @@ private:
   void take_sample(time now);
   void follow_episode(size_t shard, time max_delay);
   void set_limits(time max_delay);
+  void follow_refusals(double answer_rate);
   double answers_within(time delay, size_t shard) const;
   double answers_per_second(size_t shard, time window) const;
   const sample& latest() const noexcept;
@@ -92,12 +107,14 @@ private:
 
   std::atomic<time> max_delay_{limits::max_queue_delay};
   std::atomic<time> sample_at_{};
+  std::atomic<time> refused_backlog_{};
   std::atomic<uint32_t> heaviest_tenant_{1};                ///< Its unanswered requests.
   std::array<std::atomic<uint32_t>, shard_count> limits_{}; ///< 0: the shard is not behind.
 
   std::array<std::atomic<uint32_t>, shard_count> accepted_{};
   std::array<std::atomic<uint32_t>, shard_count> answered_{};
   std::array<std::atomic<uint32_t>, limits::tenant_counters> of_tenants_{}; ///< Unanswered.
+  std::atomic<uint64_t> refused_{0};
 
   std::mutex mutex_; ///< Guards the rest.
   std::array<sample, limits::queue_samples> samples_{};

@@ -1,6 +1,7 @@
 #include "actors/core/session/load_shedding.hpp"
 
 #include "actors/core/session/requests.hpp"
+#include "schema/limits/requests.hpp"
 
 #include <algorithm>
 
@@ -34,9 +35,9 @@ bool locks_out(const wire::client_body& x) {
 }
 
 /// The clock's microseconds serve as jitter.
-std::chrono::milliseconds random_pause(std::chrono::microseconds now) {
-  constexpr auto range = limits::overload_pause_max - limits::overload_pause_min;
-  return limits::overload_pause_min + std::chrono::milliseconds{now.count() % range.count()};
+std::chrono::microseconds random_below(std::chrono::microseconds most,
+                                       std::chrono::microseconds now) {
+  return most * (now.count() % 1000) / 1000;
 }
 
 } // namespace
@@ -54,8 +55,14 @@ std::optional<std::chrono::milliseconds> load_shedding::refusal(admission_contro
     if (node.admits(x, unanswered, now))
       return std::nullopt;
     paused_shards_ |= shard;
-    paused_until_ = std::max(paused_until_, now + random_pause(now));
+    auto jitter = random_below(limits::overload_pause_max - limits::overload_pause_min, now);
+    paused_until_ = std::max(paused_until_, now + limits::overload_pause_min + jitter);
+    refused_at_ = now;
+  } else if (now == refused_at_) { // Not a later attempt, or an impatient client would starve.
+    auto share = random_below(node.refused_backlog() / int64_t{limits::credit_sends}, now);
+    paused_until_ = std::min(paused_until_ + share, now + limits::longest_overload_pause);
   }
+  node.count_refusal();
   return std::chrono::ceil<std::chrono::milliseconds>(paused_until_ - now);
 }
 

@@ -15,7 +15,8 @@ namespace parley::core {
 bool may_be_shed(const wire::client_body& x);
 
 /// One connection's part in admission control. After a refusal the connection pauses for that
-/// shard, so that the sends that are already on their way cannot overtake the refused one.
+/// shard, so that the sends that are already on their way cannot overtake the refused one. Each
+/// further request of the same read lengthens the pause, by its share of the refused backlog.
 class load_shedding {
 public:
   using time = std::chrono::microseconds;
@@ -29,6 +30,7 @@ private:
 
   uint64_t paused_shards_ = 0; ///< One bit each.
   time paused_until_{};
+  time refused_at_{}; ///< When the last pause of a shard began.
 };
 
 } // namespace parley::core

@@ -358,7 +358,6 @@ bool session::sheds(uint64_t number, admission_control::ticket x) {
   auto pause = shedding_.refusal(node_.admission, x, credit_.size(), heard_at_);
   if (!pause)
     return false;
-  ++node_.requests_shed;
   note_refusal(number, ec::overloaded);
   auto error = wire::make_error(ec::overloaded);
   error.retry_after_ms = static_cast<uint32_t>(pause->count());

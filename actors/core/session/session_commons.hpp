@@ -70,7 +70,6 @@ struct session_commons {
   std::atomic<uint64_t> rights_version{0};
 
   admission_control admission;
-  std::atomic<uint64_t> requests_shed{0}; ///< Those that admission control has refused.
 
   core::trusted_logins trusted_logins;
   core::name_misses name_misses;

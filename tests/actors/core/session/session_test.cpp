@@ -276,7 +276,26 @@ BOOST_AUTO_TEST_CASE(no_send_overtakes_a_refused_one_when_the_queue_drains) {
   host.clock += first - 400ms;
   send(12);
   BOOST_TEST(host.out.rooms.size() == 1u);
-  BOOST_TEST(node.requests_shed == 2u);
+  BOOST_TEST(node.admission.refused() == 2u);
+}
+
+BOOST_AUTO_TEST_CASE(a_flood_of_refusals_lengthens_only_the_pauses_of_bursts) {
+  log_in();
+  fall_behind();
+  for (auto i = 0; i < 100'000; ++i)
+    node.admission.count_refusal();
+  host.clock += 999us - host.clock % 1ms; // The longest jitter.
+  send(10);
+  BOOST_TEST((pause() <= 2s));
+  std::chrono::milliseconds longest{};
+  for (uint64_t i = 11; i < 100; ++i) {
+    send(i);
+    longest = pause();
+  }
+  BOOST_TEST((longest == 30s));
+  host.clock += 10s;
+  send(100);
+  BOOST_TEST((pause() == 20s));
 }
 
 BOOST_AUTO_TEST_CASE(logins_pings_acknowledgements_and_logouts_are_never_refused) {
