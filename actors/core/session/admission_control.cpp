@@ -40,8 +40,9 @@ void admission_control::update(time now) {
   sample_at_ = now + limits::queue_sampled_every;
   take_sample(now);
   auto max_delay = max_delay_.load();
-  for (size_t shard = 0; shard < shard_count && max_delay != time{}; ++shard)
-    if (std::cmp_greater_equal(latest().queue(shard), limits::min_queue_per_shard))
+  auto& queues = latest();
+  for (size_t shard = 0; shard < shard_count; ++shard)
+    if (queues.queue(shard) >= int32_t{limits::min_queue_per_shard} && max_delay != time{})
       follow_episode(shard, max_delay);
   if (std::exchange(has_limits_, now < last_episode_ends_) || has_limits_)
     set_limits(max_delay);
