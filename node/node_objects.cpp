@@ -6,6 +6,7 @@
 #include "node/node.hpp"
 #include "node/options/options_shared.hpp"
 #include "node/stop_on_signal.hpp"
+#include "persistence/backup/cluster/restore_checkpoint.hpp"
 #include "persistence/backup/cluster/restore_job.hpp"
 #include "persistence/objects/file_bucket.hpp"
 #include "schema/text/utc.hpp"
@@ -93,7 +94,7 @@ status node::restore(const node_options& options, effect& ending) {
   }
   if (restoring)
     return {ec::forbidden, "data directory " + options.data_dir.string()
-                             + " was not restored completely; give --restore again, or empty it"};
+                             + " was not restored completely; repeat the restore, or empty it"};
   return {};
 }
 
@@ -167,7 +168,10 @@ status node::load_backup(const node_options& options) {
   log::info("event=restoring time={} shards={}", in_utc(manifest.time), site.shards.count());
   if (auto kept = job.loaded_shards(site.rows, site.shards); kept != 0)
     log::info("event=restore-resumed shards={}", kept);
-  auto done = job.load(site);
+  auto done =
+    discard_files_of_other_restore(site.rows, job.source(), site.shards, options.data_dir);
+  if (done.ok())
+    done = job.load(site);
   if (done.ok())
     done = check_before_fencing(options);
   if (done.ok() && job.must_catch_up())

@@ -31,6 +31,8 @@ status retrier::run(const std::function<attempt_result()>& attempt) {
       // A timeout takes longer than the default budget, and still deserves a retry.
       has_tries_left = ++tries < limits::s3_tries && result->retry_after.count() == 0;
       failure = std::move(result->done);
+      if (result->retry_after > budget())
+        failure.text += "; it asks for a longer pause than this request may wait";
     }
     auto spent = now() + pause - began;
     if (spent > budget() && !has_tries_left)

@@ -2,6 +2,7 @@
 
 #include "schema/id_text.hpp"
 #include "schema/limits/push.hpp"
+#include "schema/limits/webhooks.hpp"
 
 #include <algorithm>
 #include <array>
@@ -146,7 +147,7 @@ push_verdict verdict_by_status(const push_answer& x, std::string reason) {
     return {push_outcome::refused, std::move(reason)};
   return {.outcome = push_outcome::later,
           .reason = std::move(reason),
-          .retry_after = std::clamp<seconds>(x.retry_after, seconds{0}, limits::push_life),
+          .retry_after = std::clamp<seconds>(x.retry_after, {}, limits::webhook_retry_after_max),
           .throttles = true};
 }
 

@@ -46,4 +46,26 @@ status read_checkpoint(const row_view& rows, const stored_backup& from, shard_se
   });
 }
 
+status discard_files_of_other_restore(const row_view& rows, const stored_backup& from,
+                                      shard_set shards, const std::filesystem::path& data_dir) {
+  std::optional<std::string> marker;
+  uint8_t loaded = 0;
+  auto read = read_row(rows, keys::restoring(), marker);
+  if (read.ok())
+    read = read_checkpoint(rows, from, shards, loaded);
+  if (!read.ok() || !marker || loaded != 0)
+    return read;
+  std::error_code failure;
+  for (std::filesystem::recursive_directory_iterator at{data_dir / "files", failure}, end;
+       !failure && at != end;) {
+    auto entry = *at;
+    if (at.increment(failure); !failure && !entry.is_directory(failure) && !failure)
+      std::filesystem::remove(entry, failure);
+  }
+  if (failure)
+    return {ec::storage_failed, "cannot delete the files of an earlier restore in "
+                                  + data_dir.string() + ": " + failure.message()};
+  return {};
+}
+
 } // namespace parley

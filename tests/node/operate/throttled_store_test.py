@@ -97,9 +97,12 @@ class Restores(unittest.TestCase):
         self.assertEqual(len(others), 39, others)
         self.assert_restored(said, messages=2)
 
-    def test_the_shards_of_another_backup_are_not_kept(self):
+    def test_the_shards_and_files_of_another_backup_are_not_kept(self):
         self.fail_at_shard_40()
+        erased = self.data / "files" / "contents" / "erased"
+        erased.write_text("a file that the other backup lacks")
         said = self.restore("--before", self.between)
+        self.assertFalse(erased.exists())
         self.assertNotIn("are kept", said.stderr)
         self.assert_restored(said, messages=1)
 

@@ -1,6 +1,7 @@
 #include "tools/parleyctl/commands/cluster_backup_commands.hpp"
 
 #include "persistence/backup/cluster/access_review.hpp"
+#include "persistence/backup/cluster/restore_checkpoint.hpp"
 #include "persistence/backup/cluster/restore_job.hpp"
 #include "persistence/data_directory.hpp"
 #include "persistence/data_key.hpp"
@@ -151,6 +152,8 @@ status restore_into(const std::filesystem::path& dir, restore_job& job, restore_
     done = open_rocks_store(dir, options, rows);
   if (done.ok())
     done = file_store::open(dir, options.reserve_bytes, options.cipher, files);
+  if (done.ok())
+    done = discard_files_of_other_restore(*rows, job.source(), shard_set{}.set(), dir);
   auto take_file = [&files, &loaded](shard_id, const file_ref& file, const part_reader& read) {
     loaded.files.insert(file);
     return files->has(file) ? status{} : write_to_disk(*files, file, read);
@@ -310,7 +313,8 @@ int restore_cluster_backup(const options& how, const backup_words& words) {
   auto there = contents_of(words.to);
   if (!there.empty() && !has_unfinished_restore(words.to, data_key))
     return fail(failed, words.to + " is not empty (" + there.front().filename().string()
-                          + "); give an empty directory");
+                          + "); give an empty directory, or resume an interrupted restore with the "
+                            "--data-key that it had");
   if (auto why = job.warning_of_loss(); !why.empty())
     warn(why);
   std::ranges::for_each(job.abandoned_changes(), warn);

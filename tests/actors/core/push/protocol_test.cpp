@@ -229,7 +229,7 @@ BOOST_FIXTURE_TEST_CASE(apple_gets_15_minutes_after_its_own_failure, apns) {
   BOOST_TEST((answer(503).retry_after == 15min));
   BOOST_TEST((answer(503, {}, 7s).retry_after == 7s));
   BOOST_TEST((answer(429).retry_after == 0s));
-  BOOST_TEST((answer(429, {}, 1000h).retry_after == limits::push_life));
+  BOOST_TEST((answer(429, {}, 1000h).retry_after == 1h));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_reason_has_nothing_of_an_answer_but_a_name, apns) {
