@@ -21,16 +21,16 @@ public:
 
   /// The thread's next step begins at this steady time, which is returned.
   static time restart(time at = now()) noexcept {
-    return last_ = at;
+    return restarted_at = at;
   }
 
   /// Returns the time of this thread's last restart.
   static time last() noexcept {
-    return last_;
+    return restarted_at;
   }
 
 private:
-  static constinit inline thread_local time last_{};
+  static constinit inline thread_local time restarted_at{};
 };
 
 } // namespace parley

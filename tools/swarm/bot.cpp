@@ -51,8 +51,8 @@ std::string make_text(size_t size, uint64_t number) {
 
 std::optional<clock::time_point> stamp_of(std::string_view text) {
   uint64_t stamp = 0;
-  auto end = text.data() + std::min(stamp_digits, text.size());
-  if (std::from_chars(text.data(), end, stamp, 16).ptr != end)
+  auto digits = text.substr(0, stamp_digits);
+  if (std::from_chars(digits.begin(), digits.end(), stamp, 16).ptr != digits.end())
     return std::nullopt;
   return clock::time_point{clock::duration{static_cast<clock::rep>(stamp)}};
 }

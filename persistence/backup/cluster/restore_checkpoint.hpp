@@ -2,6 +2,7 @@
 
 #include "persistence/backup/cluster/restore_point.hpp"
 #include "persistence/store.hpp"
+#include "schema/peer/file_report.hpp"
 
 #include <filesystem>
 
