@@ -1,10 +1,12 @@
-cmake_minimum_required(VERSION 3.25)
+# Debian 12 builds the packages with its own CMake and GCC, so those two stay the minimum.
+cmake_minimum_required(VERSION 3.25...4.4)
 # C, because CapnProto's package checks for libatomic in it.
 project(parley VERSION 0.6.0 LANGUAGES C CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 # As on amd64, so that both compute the same from the same bytes.
 if(CMAKE_SYSTEM_PROCESSOR STREQUAL aarch64)
   add_compile_options(-fsigned-char)
@@ -13,6 +15,9 @@ endif()
 # What the client library needs. A project that fetches this one gets nothing else.
 find_package(Threads REQUIRED)
 find_package(CapnProto REQUIRED)
+if(CapnProto_VERSION VERSION_LESS 0.10)
+  target_include_directories(CapnProto::kj SYSTEM INTERFACE ${PROJECT_SOURCE_DIR}/tools/cmake/capnp-0.9)
+endif()
 find_package(OpenSSL 3.0 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(wslay REQUIRED)

@@ -20,6 +20,8 @@ ENTRYPOINT ["tini", "--"]
 FROM compiler AS run
 
 FROM compiler AS check
+# It installs Python, Node.js and Java, because Debian's are too old for the checks.
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/checks/packages.txt tools/checks/
 RUN tools/install-packages tools/checks/packages.txt
 

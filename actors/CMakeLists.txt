@@ -8,12 +8,15 @@ target_include_directories(parley_mail PRIVATE ${CMAKE_BINARY_DIR})
 target_link_libraries(parley_mail PUBLIC parley_schema parley_words
   PRIVATE parley_sealing CapnProto::capnp PkgConfig::ICU)
 
+parley_library(parley_jobs core/jobs/*.cpp core/writer/*.cpp)
+target_link_libraries(parley_jobs PUBLIC parley_mail)
+
 parley_library(parley_room)
 parley_unit(parley_room room core/room/*.cpp core/room/members/*.cpp core/room/timeline/*.cpp
   EXCEPT contact_relation)
 parley_unit(parley_room relation core/room/members/contact_relation.cpp) # A rescue needs only this.
 parley_unit(parley_room requests core/room/requests/*.cpp core/room/moderation/*.cpp)
-parley_unit(parley_room additions core/room/additions/*.cpp)
+parley_unit(parley_room additions core/room/additions/*.cpp core/room/jobs/*.cpp)
 
 parley_library(parley_settings core/settings/*.cpp)
 target_link_libraries(parley_settings PUBLIC parley_schema)
@@ -22,15 +25,21 @@ parley_library(parley_inbox)
 parley_unit(parley_inbox inbox core/inbox/*.cpp core/inbox/delivery/*.cpp core/inbox/logins/*.cpp
   core/inbox/tenants/*.cpp)
 parley_unit(parley_inbox list core/inbox/list/*.cpp)
-parley_unit(parley_inbox people core/inbox/queries/*.cpp core/inbox/erasing/*.cpp core/inbox/nobody/*.cpp
+parley_unit(parley_inbox people core/inbox/queries/*.cpp core/inbox/erasing/*.cpp
   core/inbox/people/*.cpp core/inbox/push/*.cpp)
-target_link_libraries(parley_inbox PUBLIC parley_settings)
+
+parley_library(parley_keeper core/keeper/*.cpp core/keeper/settings/*.cpp core/keeper/shard/*.cpp
+  core/keeper/tenants/*.cpp core/keeper/tokens/*.cpp)
+target_link_libraries(parley_keeper PUBLIC parley_settings)
+foreach(OWNER parley_room parley_inbox parley_keeper)
+  target_link_libraries(${OWNER} PUBLIC parley_jobs)
+endforeach()
 
 parley_library(parley_session core/session/*.cpp EXCEPT "jwt|key_ring")
 parley_library(parley_shard core/shard/*.cpp core/cluster/*.cpp EXCEPT "cluster/(replica|cached_read)")
 
 add_library(parley_core INTERFACE)
-foreach(SUBJECT parley_room parley_inbox parley_session parley_shard)
+foreach(SUBJECT parley_room parley_inbox parley_keeper parley_session parley_shard)
   target_link_libraries(${SUBJECT} PUBLIC parley_mail PRIVATE parley_json parley_sealing PkgConfig::ICU)
   target_link_libraries(parley_core INTERFACE ${SUBJECT})
 endforeach()

@@ -7,7 +7,9 @@
 #include "schema/admin/admin_rights.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
+#include "schema/text/utc.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <functional>
@@ -81,15 +83,39 @@ struct admin_endpoint {
     keys_ = std::move(x);
   }
 
-  /// Returns the holder of a key of this node or of a named operator; nothing for any other key.
+  /// Begins the name of a caller who has a named key.
+  static constexpr std::string_view operator_mark = "operator/";
+
+  /// Returns the holder of a key of this node or of a named operator; nothing for any other key,
+  /// and for one that has expired.
   std::optional<admin::caller> identify(std::string_view key, std::string address) const {
     if (auto kind = keys().kind_of(key))
       return admin::caller{std::move(address), *kind};
-    auto hash = hash_token(key);
-    for (auto& x : dir->operations().operators)
-      if (same_secret(x.hash, hash))
-        return admin::caller{std::move(address), admin::kind_of(x.role), "operator/" + x.name};
-    return std::nullopt;
+    auto known = find_operator(key);
+    if (!known || known->has_expired(wall_clock()))
+      return std::nullopt;
+    return admin::caller{std::move(address), admin::kind_of(known->role),
+                         std::string{operator_mark} + known->name};
+  }
+
+  /// Returns an error if this is an operator's key that has expired.
+  status check_expiry(std::string_view key) const {
+    auto known = find_operator(key);
+    return known && known->has_expired(wall_clock())
+             ? status{ec::token_expired, "this operator's key has expired"}
+             : status{};
+  }
+
+  /// Returns true if the settings lack today's use of this operator's key, and this node has not
+  /// tried to add it within limits::read_logged_every.
+  bool has_unnoted_use(const std::string& name, moment now) {
+    auto all = dir->operations().operators;
+    auto known = std::ranges::find(all, name, &operator_key::name);
+    if (known == all.end() || day_of(known->last_used) >= day_of(now.wall))
+      return false;
+    std::lock_guard guard{mutex_};
+    std::erase_if(noted_, [now](auto& x) { return now.wall - x.second >= noted_every.count(); });
+    return noted_.try_emplace(known->hash, now.wall).second;
   }
 
   /// The certificate of both ports for operators. Null: they speak plain text.
@@ -122,9 +148,20 @@ struct admin_endpoint {
   }
 
 private:
+  static constexpr std::chrono::microseconds noted_every = limits::read_logged_every;
+
+  std::optional<operator_key> find_operator(std::string_view key) const {
+    auto hash = hash_token(key);
+    for (auto& x : dir->operations().operators)
+      if (same_secret(x.hash, hash))
+        return x;
+    return std::nullopt;
+  }
+
   mutable std::mutex mutex_;
   key_set keys_;
   std::map<std::pair<admin::key_kind, std::string>, std::chrono::microseconds> listed_;
+  std::map<std::string, time_us> noted_; ///< By the hash of an operator's key.
 };
 
 /// The totals of each actor when a session at the endpoint last saw them all: rates are since then.

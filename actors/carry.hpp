@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/audit.hpp"
 #include "actors/directory.hpp"
 #include "actors/previews/preview_client.hpp"
 #include "schema/cluster_settings.hpp"
@@ -29,7 +30,10 @@ inline void hand_to_routers(directory& to, std::vector<parcel>&& what) {
     return hand_over(to.io_threads.front(), std::move(what));
   std::vector<std::vector<parcel>> sorted(to.io_threads.size());
   for (auto& x : what)
-    sorted[to.thread_of(x.to)].push_back(std::move(x));
+    if (x.watched)
+      std::ranges::for_each(sorted, [&x](auto& of_thread) { of_thread.push_back(x); });
+    else
+      sorted[to.thread_of(x.to)].push_back(std::move(x));
   for (size_t i = 0; i < sorted.size(); ++i)
     hand_over(to.io_threads[i], std::move(sorted[i]));
 }
@@ -52,7 +56,9 @@ inline void hand_to_queries(directory& to, std::vector<outcome>&& what) {
 inline void hand_to_dispatcher(directory& to, std::vector<dispatcher_event>&& what) {
   for (auto& x : what) {
     if (auto newer = std::get_if<settings_ptr>(&x)) {
-      to.learn_settings(*newer);
+      if (to.learn_settings(*newer))
+        for (auto& shard : to.shards)
+          caf::anon_send(shard, tick{});
       *newer = to.settings.get();
     }
     if (to.dispatcher && (!is_announcement(x) || to.settings.admit_announcement()))
@@ -161,6 +167,8 @@ void carry(Self* self, directory& to, writer_id as, actions&& what) {
     to.previews->take(std::move(x));
   for (auto& x : what.erasures)
     caf::anon_send(to.purger, std::move(x));
+  for (auto& x : what.audit_lines)
+    audit_stored(x);
   if (!what.outcomes.empty())
     hand_to_queries(to, std::move(what.outcomes));
   to.hashes_waiting += what.hashes.size();

@@ -151,6 +151,10 @@ using inbox_actor = caf::typed_actor<
   // Quits.
   caf::reacts_to<retire>>;
 
+/// KEEPER: the state of a shard or a tenant (core/keeper/keeper.hpp decides). Its mail is addressed
+/// like that of a user.
+using keeper_actor = inbox_actor;
+
 /// OUTBOX RELAY: the outbox of one shard (core/shard/outbox_relay.hpp decides).
 using relay_actor =
   caf::typed_actor<caf::reacts_to<relay_event>, caf::reacts_to<committed>, caf::reacts_to<rows>>;
@@ -241,9 +245,10 @@ using shard_actor = caf::typed_actor<
   caf::reacts_to<arrived_mails>,
   // A room tells users of this shard; dropped for who is not online.
   caf::reacts_to<tell>,
-  // Timers and passivation of rooms and inboxes.
+  // Timers and passivation of rooms, inboxes and keepers.
   caf::reacts_to<wake_room>, caf::reacts_to<wake_inbox>, caf::reacts_to<room_done>,
-  caf::reacts_to<inbox_done>, caf::reacts_to<writer_failed>,
+  caf::reacts_to<inbox_done>, caf::reacts_to<wake_keeper>, caf::reacts_to<keeper_done>,
+  caf::reacts_to<writer_failed>,
   // The journal has nothing any more from a writer that failed.
   caf::reacts_to<fenced>,
   // Heads that were asked for.

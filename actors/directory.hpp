@@ -42,6 +42,7 @@
 #include <chrono>
 #include <deque>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -222,12 +223,18 @@ struct directory : core::session_commons {
   /// The tenants' states and word lists that the rooms and inboxes of this node have read.
   core::policy_board policies;
 
-  /// Takes settings that were read from a current copy.
-  void learn_settings(const settings_ptr& x) {
+  /// Takes settings that were read from a current copy. Returns true if they turn search on or off.
+  bool learn_settings(const settings_ptr& x) {
+    std::lock_guard guard{learning_settings};
     settings.offer(x);
-    if (auto newest = settings.get())
-      rights_version = newest->rights.version;
+    auto newest = settings.get();
+    if (!newest)
+      return false;
+    rights_version = newest->rights.version;
+    return app_has_search.exchange(newest->app.search) != newest->app.search;
   }
+
+  std::mutex learning_settings; ///< Keeps the copies above in the order of their versions.
   dispatcher_actor dispatcher;
   screener_actor screener;
   std::shared_ptr<http_client> http;
@@ -268,6 +275,9 @@ struct directory : core::session_commons {
 
   /// How long messages are kept, unless their room lets them go sooner.
   core::retention_rules keep;
+
+  /// By shard, if this node leads it: when its first API key expires; 0: none does.
+  std::array<std::atomic<time_us>, shard_count> key_expiries{};
 
   /// How long a case is kept after its decision.
   std::chrono::seconds keep_reports = limits::decided_case_for;
@@ -355,7 +365,7 @@ private:
 using directory_ptr = std::shared_ptr<directory>;
 
 inline room_rules rules_of_rooms(const directory& x) {
-  return {.search = x.search,
+  return {.search = x.has_search(),
           .forget_digests = x.agreed_format >= record::format_without_digests,
           .notices = x.notices,
           .upgrading = x.agreed_format < record::format_with_safety,

@@ -2,6 +2,7 @@
 
 #include "actors/contracts.hpp"
 #include "actors/core/session/turnstile.hpp"
+#include "actors/core/session/watch_board.hpp"
 #include "actors/core/web/web_commons.hpp"
 #include "actors/io/session_book.hpp"
 #include "actors/outgoing_queue.hpp"
@@ -25,6 +26,9 @@ struct io_thread {
 
   /// For its web connections. Only for the thread itself.
   core::web_commons web;
+
+  /// Its sessions that watch rooms. Only for the thread itself.
+  core::watch_board watchers;
 };
 
 } // namespace parley

@@ -97,6 +97,11 @@ struct wake_inbox {
   std::chrono::microseconds at;
 };
 
+struct wake_keeper {
+  keeper_id id;
+  std::chrono::microseconds at;
+};
+
 /// A room or inbox has failed. It says so before it refuses anybody, so that what they ask next
 /// waits for its next life.
 struct writer_failed {
@@ -115,6 +120,13 @@ struct room_done {
 
 struct inbox_done {
   user_id id;
+  uint64_t handled = 0;
+  bool failed = false;
+  time_us timer = 0;
+};
+
+struct keeper_done {
+  keeper_id id;
   uint64_t handled = 0;
   bool failed = false;
   time_us timer = 0;
@@ -295,6 +307,8 @@ CAF_ADD_TYPE_ID(parley, (parley::hold_report))
 
 CAF_ADD_TYPE_ID(parley, (parley::erasure_job))
 CAF_ADD_TYPE_ID(parley, (parley::relayed_frame))
+CAF_ADD_TYPE_ID(parley, (parley::keeper_done))
+CAF_ADD_TYPE_ID(parley, (parley::wake_keeper))
 CAF_END_TYPE_ID_BLOCK(parley)
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::append)
@@ -320,6 +334,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::frame)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::hash_job)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::http_result)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::inbox_done)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::keeper_done)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::inbox_event)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::inbox_mails)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::leads)
@@ -347,6 +362,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::tell)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::tick)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::unsure)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_inbox)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_keeper)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::wake_room)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::writer_failed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(parley::actors_report)

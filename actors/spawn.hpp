@@ -13,9 +13,10 @@
 
 namespace parley {
 
-/// A shard makes its rooms, inboxes and outbox relay.
+/// A shard makes its rooms, inboxes, keepers and outbox relay.
 room_actor spawn_room(caf::local_actor* parent, conversation_id id, life as, directory_ptr dir);
 inbox_actor spawn_inbox(caf::local_actor* parent, user_id id, life as, directory_ptr dir);
+keeper_actor spawn_keeper(caf::local_actor* parent, keeper_id id, life as, directory_ptr dir);
 relay_actor spawn_relay(caf::local_actor* parent, shard_id shard, life as, directory_ptr dir);
 
 /// The controller makes a connector and a peer for every other node.

@@ -157,6 +157,49 @@ void gather_cluster_health(const directory& dir, gathering& out) {
             static_cast<double>(own.clock_skew_us) / 1e6);
 }
 
+void gather_key_expiries(const directory& dir, gathering& out) {
+  auto expiries = family("parley_key_expires_timestamp_seconds",
+                         "The earliest expiry of an operator key, or of an API key in the shards "
+                         "that this node leads. Absent if no key has one.",
+                         MetricType::Gauge);
+  std::map<std::string, time_us> earliest;
+  auto note = [&earliest](const char* of, time_us expires) {
+    if (expires != 0)
+      earliest[of] = std::min(earliest.try_emplace(of, expires).first->second, expires);
+  };
+  for (auto& x : dir.key_expiries)
+    note("api", x.load());
+  for (auto& x : dir.operations().operators)
+    note("operator", x.expires);
+  for (auto& [of, expires] : earliest)
+    add(expiries, static_cast<double>(expires) / 1e6, {{"of", of}});
+  if (!expiries.metric.empty())
+    out.put(std::move(expiries));
+}
+
+void gather_jobs(const core::job_board& from, gathering& out) {
+  auto running =
+    family("parley_jobs", "Background jobs on the shards that this node leads, by kind.",
+           MetricType::Gauge);
+  auto stalled = family("parley_jobs_stalled_seconds",
+                        "The longest time for which a job of this kind has made no progress. "
+                        "Waiting for retained data does not count.",
+                        MetricType::Gauge);
+  auto finished = family("parley_jobs_finished_total",
+                         "Background jobs that have finished, by kind.", MetricType::Counter);
+  auto now = std::chrono::system_clock::now().time_since_epoch();
+  auto sums = from.sum(duration_cast<std::chrono::microseconds>(now).count());
+  for (size_t i = 0; i < sums.size(); ++i) {
+    std::string kind{core::job_names[i]};
+    add(running, static_cast<double>(sums[i].running), {{"kind", kind}});
+    add(stalled, static_cast<double>(sums[i].stalled_for) / 1e6, {{"kind", kind}});
+    add(finished, static_cast<double>(sums[i].finished), {{"kind", kind}});
+  }
+  out.put(std::move(running));
+  out.put(std::move(stalled));
+  out.put(std::move(finished));
+}
+
 void gather_state(const directory& dir, gathering& out) {
   auto number = [](const auto& x) { return static_cast<double>(x); };
   double rooms = 0;
@@ -461,6 +504,8 @@ std::vector<MetricFamily> gather_figures(const directory& dir, const store& disk
   if (auto routes = dir.http_meters.read(); !routes.empty())
     gather_http(routes, result);
   gather_state(dir, result);
+  gather_jobs(dir.meters.jobs, result);
+  gather_key_expiries(dir, result);
   gather_files(dir.file_board.found(), result);
   gather_webhooks(dir.webhook_meters.read(), result);
   gather_push(dir.push_meters.read(), dir.settings.get(), result);

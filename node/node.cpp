@@ -146,7 +146,6 @@ status node::start(const node_options& options, std::unique_ptr<node>& out,
 
 status node::open(node_options options) {
   data_dir_ = options.data_dir;
-  audit_for_ = std::chrono::days{options.audit_days};
   if (options.clustered())
     if (auto read = read_cluster_key(options.cluster_key, secrets_); !read.ok())
       return read;
@@ -211,7 +210,7 @@ status node::prepare_serving(const node_options& options) {
   dir_->writing = options.writing;
   dir_->search = options.search;
   dir_->search_prefixes = options.search_prefixes;
-  dir_->keep = {options.keep, options.keep_dissolved};
+  dir_->keep = {options.keep, options.keep_dissolved, std::chrono::days{options.audit_days}};
   dir_->keep_reports = std::chrono::seconds{options.keep_reports};
   dir_->keep_addresses = options.keep_addresses;
   dir_->strangers = options.strangers;
@@ -430,7 +429,7 @@ void node::look_after() {
   expire_audit_at_ = steady + limits::audit_expire_every;
   auto wall = real_clock();
   auto trusted = system_clock::time_point{microseconds{wall - dir_->clock.leap(wall, steady)}};
-  expire_audit_logs(trusted - audit_for_);
+  expire_audit_logs(trusted - dir_->keep.audit);
 }
 
 /// Rows that retention has let go stay in the store's files until a compaction meets them. A full

@@ -217,7 +217,6 @@ private:
   std::optional<std::chrono::steady_clock::time_point> move_clients_at_;
   std::chrono::milliseconds max_queue_delay_{};
   overload_log overload_log_;
-  std::chrono::days audit_for_{};
   std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
   uint64_t epoch_ = 0;                          ///< How often this store was started.
   bool uses_io_uring_ = false;

@@ -226,7 +226,7 @@ std::vector<prometheus::MetricFamily> node::figures() const {
      operators ? operators->certificate_ends() : 0, shared.verified,
      shared.verify_failure.time != 0, shared.backup_failure.time != 0 || own_backup_failed,
      shared.schedule.target.empty() ? 0 : shared.schedule.every, !why_undecided().empty(),
-     shipping(), !shared.unreviewed.empty(), endpoint_->backups->compactions,
+     shipping(), !shared.undecided().empty(), endpoint_->backups->compactions,
      endpoint_->backups->failed_compactions},
     why_not_ready().empty());
 }

@@ -64,8 +64,10 @@ status node::open_disk(const node_options& options) {
       !opened.ok())
     return opened;
   files_ = std::move(files);
-  // They name users: where rows are encrypted they go to the node's own log.
-  return cipher_ ? status{} : open_audit_logs(options.data_dir);
+  if (!cipher_)
+    return open_audit_logs(options.data_dir);
+  send_audit_lines_to_log(); // They name users, and nothing in this directory may be plain text.
+  return {};
 }
 
 status node::count_start(const node_options& options, effect change) {

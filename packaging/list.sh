@@ -13,7 +13,7 @@ for file in "${files[@]}"; do
     *.tar.gz | *.tgz) tar --list --file "$file" ;;
     *.whl | *.jar) unzip -Z1 "$file" ;;
     *-image.tar) cat "$file.packages" ;;
-    *.pom | *.packages) ;;
+    *.pom | *.packages | *.cdx.json) ;;
     *) echo "$file is no file of a release" >&2 && exit 1 ;;
   esac | sed '\|/$|d; s|^\./||; s/^/    /' | sort
 done >CONTENTS.txt

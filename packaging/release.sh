@@ -7,7 +7,7 @@
 set -eu
 umask 022
 cd "$(dirname "$0")/.."
-steps='packages libraries image check_libraries check_server check_glibc check_image check_system list'
+steps='packages libraries image sbom check_libraries check_server check_glibc check_image check_system list'
 out=$PWD/build-release
 suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 version=$(sed -n '1s/.*(\(.*\)).*/\1/p' packaging/debian/changelog)
@@ -27,6 +27,11 @@ libraries() {
 image() {
   rm -f "$out"/*-image.tar*
   packaging/image.py "$out"/parleyd_*.deb "$image"
+}
+
+sbom() {
+  bill=$(packaging/sbom.py build-packages/source/obj-"$(uname -m)"-* --image "$image")
+  printf '%s\n' "$bill" >"$out/parley-$version-$(dpkg --print-architecture).cdx.json"
 }
 
 check_libraries() { tests/packaging/packed_libraries.sh "$out"; }
@@ -52,15 +57,17 @@ if [ $# = 0 ]; then
   set -- $steps
 fi
 
-tools/install-packages default-jdk-headless git maven mmdebstrap nodejs npm python3-venv runc \
-  skopeo systemd-container umoci unzip
+tools/install-packages git iproute2 mmdebstrap python3-venv runc skopeo systemd-container umoci unzip
+# shellcheck source=tools/checks/toolchains.sh
+. tools/checks/toolchains.sh
 mkdir -p "$out"
 trap '[ $? = 0 ] || echo "release: the step $step failed" >&2' EXIT
 for step; do
   echo "release: $step"
-  case $step in
+  case $step in # These would describe older files.
     check_*) ;;
-    *) rm -f "$out/CONTENTS.txt" "$out/SHA256SUMS" ;; # They would describe older files.
+    list) rm -f "$out/CONTENTS.txt" "$out/SHA256SUMS" ;;
+    *) rm -f "$out"/*.cdx.json "$out/CONTENTS.txt" "$out/SHA256SUMS" ;;
   esac
   began=$(date +%s)
   "$step"

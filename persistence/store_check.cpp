@@ -12,6 +12,7 @@
 #include "schema/recovery.hpp"
 #include "schema/rows/catalog.hpp"
 #include "schema/rows/message_row.hpp"
+#include "schema/rows/row_kinds.hpp"
 #include "schema/tenants.hpp"
 
 #include <algorithm>
@@ -24,102 +25,31 @@ namespace {
 
 constexpr char of_raft = 'R';
 
-template <class T>
-bool is_a(std::string_view value) {
-  return record::decode<T>(value).has_value();
-}
-
-using decoder = bool (*)(std::string_view);
-
-/// Of all rows of shards but those of messages.
-constexpr std::pair<char, decoder> decoders[] = {
-  {'0', is_a<record::erasure>},
-  {'1', is_a<record::picture>},
-  {'2', is_a<record::counter>},
-  {'3', is_a<record::scheduled>},
-  {'B', is_a<record::counter>},
-  {'C', [](std::string_view x) { return is_a<record::words>(x) || is_a<record::counter>(x); }},
-  {'D', is_a<record::counter>},
-  {'4', is_a<record::counter>},
-  {'5', is_a<record::list_totals>},
-  {'6', is_a<record::counter>},
-  {'7', is_a<record::usage>},
-  {'8', is_a<record::counter>},
-  {'9', [](std::string_view) { return false; }},
-  {'E', is_a<record::evidence>},
-  {'F', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
-  {'G', is_a<record::key_log_entry>},
-  {'H', [](std::string_view x) { return decode_settings(x) != nullptr; }},
-  {'I', is_a<record::counter>},
-  {'J', is_a<record::alerted>},
-  {'K', is_a<record::user_keys>},
-  {'A', is_a<record::vault>},
-  {'L', is_a<record::links>},
-  {'M', is_a<record::tenant>},
-  {'N', is_a<record::follower>},
-  {'O', is_a<record::token_claim>},
-  {'P', is_a<record::counter>},
-  {'Q', is_a<record::push_user>},
-  {'R', is_a<record::counter>},
-  {'S', is_a<record::id_secret>},
-  {'T', is_a<record::counter>},
-  {'U', is_a<record::counter>},
-  {'V', [](std::string_view x) { return decode_stored_event(x).has_value(); }},
-  {'W', [](std::string_view x) { return decode_places(x).has_value(); }},
-  {'X', is_a<record::reports_made>},
-  {'Y', is_a<record::task>},
-  {'Z', is_a<record::counter>},
-  {'_', is_a<record::counter>},
-  {'a', is_a<record::account>},
-  {'b', is_a<record::mailbox>},
-  {'c', is_a<record::conversation>},
-  {'d', [](std::string_view x) { return !record::decode_client_ids(x).empty(); }},
-  {'e', is_a<record::revised>},
-  {'f', is_a<record::invitation>},
-  {'g', is_a<record::file_usage>},
-  {'h', is_a<record::counter>},
-  {'i', [](std::string_view x) { return !record::decode_client_ids(x).empty(); }},
-  {'j', is_a<record::counter>},
-  {'k', is_a<record::contact>},
-  {'l', [](std::string_view x) { return wire::decode_server(x).has_value(); }},
-  {'m', is_a<record::member>},
-  {'n', is_a<record::notification>},
-  {'o', is_a<record::outbox>},
-  {'p', is_a<record::counter>},
-  {'q', is_a<record::mention>},
-  {'r', is_a<record::reacted>},
-  {'s', is_a<record::counter>},
-  {'u', is_a<record::online_session>},
-  {'v', is_a<record::cursor>},
-  {'w', is_a<record::outsider>},
-  {'x', is_a<record::report_case>},
-  {'y', is_a<record::kept_file>},
-  {'z', is_a<record::naming>},
-};
+using row_kinds::decoder;
 
 /// Of a Raft group, and of the node.
 constexpr std::pair<char, decoder> raft_decoders[] = {
   {'h', [](std::string_view x) { return raft::decode_hard_state(x).has_value(); }},
-  {'i', is_a<record::counter>},
-  {'x', is_a<record::counter>},
+  {'i', row_kinds::decodes<record::counter>},
+  {'x', row_kinds::decodes<record::counter>},
   {'l', [](std::string_view x) { return raft::decode_entry(x).has_value(); }},
   {'s', [](std::string_view x) { return raft::decode_snapshot(x).has_value(); }},
 };
 constexpr std::pair<char, decoder> node_decoders[] = {
-  {'a', is_a<record::counter>},
-  {'b', is_a<record::counter>},
-  {'c', is_a<record::node_identity>},
+  {'a', row_kinds::decodes<record::counter>},
+  {'b', row_kinds::decodes<record::counter>},
+  {'c', row_kinds::decodes<record::node_identity>},
   {'d', [](std::string_view x) { return x.size() == deployment_identity::bytes; }},
   {'e', [](std::string_view x) { return decode_incarnation(x).has_value(); }},
-  {'f', is_a<record::counter>},
-  {'m', is_a<record::counter>},
-  {'n', is_a<record::counter>},
+  {'f', row_kinds::decodes<record::counter>},
+  {'m', row_kinds::decodes<record::counter>},
+  {'n', row_kinds::decodes<record::counter>},
   {'o', [](std::string_view x) { return decode_restore_note(x).has_value(); }},
   {'p', [](std::string_view x) { return decode_cluster_map(x).has_value(); }},
-  {'r', is_a<record::counter>},
-  {'t', is_a<record::counter>},
-  {'w', is_a<record::counter>},
-  {'z', is_a<record::counter>},
+  {'r', row_kinds::decodes<record::counter>},
+  {'t', row_kinds::decodes<record::counter>},
+  {'w', row_kinds::decodes<record::counter>},
+  {'z', row_kinds::decodes<record::counter>},
 };
 
 bool decodes(std::span<const std::pair<char, decoder>> known, char kind, std::string_view value) {
@@ -200,7 +130,7 @@ void store_check::read_node() {
 void store_check::look_at(char kind, std::string_view key, std::string_view value) {
   if (kind == 't')
     return look_at_messages(key, value);
-  if (!decodes(decoders, kind, value))
+  if (auto known = row_kinds::kind_of(key); known == nullptr || !known->decode(value))
     return complain_("row " + to_hex(key) + " does not decode");
   if (kind == 'I')
     entries_.insert(parley::key::from(key));

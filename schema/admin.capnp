@@ -82,6 +82,18 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
     # Only nodes ask this. Answered with `backupPart`.
     secrets @28 :Void;
     # Names the keys of the node, and says which are still needed. Answered with `facts`.
+    audit @29 :Audit;
+    # Reads a page of the audit trail. Answered with `facts`.
+  }
+
+  struct Audit {
+    # As in client.capnp.
+    tenant @0 :Text $sparse;
+    since @1 :Int64;
+    until @2 :Int64;
+    page @3 :Data $sparse;
+    limit @4 :UInt32;
+    user @5 :Client.Id;
   }
 
   struct AtNodes {
@@ -131,6 +143,7 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
       tenants @3;
       tenantTraffic @4;
       stalls @5;
+      jobs @6;
     }
   }
 
@@ -153,6 +166,8 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
       revokeAccess @4;
       keepAccess @5;
       # Both decide on the access that a restore to an earlier moment has brought back.
+      repeatErasures @6;
+      # Repeats the erasures that it has undone.
     }
   }
 
@@ -183,9 +198,10 @@ struct AdminRequest $variant("body") $otherwise("unknown") {
     file @1 :Data;
     # SHA-256 of a file that was erased, if one was.
     about @2 :Command.Subject;
-    # Counts only without `purge`.
     unkept @3 :List(Data) $sparse;
     # SHA-256 of files that are deleted unless somebody keeps them.
+    hidden @4 :Bool;
+    # The caller has found no order, so none are counted.
   }
 
   enum Renew {
@@ -282,11 +298,19 @@ struct Command {
     # To the owner of a tenant's rows. The month is YYYY-MM, or empty for the current one.
     suspendTenant @47 :Void $as("suspend_tenant");
     # To the owner of a tenant's rows, and only from nodes.
+    repeatErasure @48 :Void $as("repeat_erasure");
+    repeatTenantErasure @49 :Void $as("repeat_tenant_erasure");
+    repeatWipe @50 :Data $as("repeat_wipe") $member("order");
+    # Only from nodes: these repeat what a restore has undone.
+    storeAuditRecord @51 :Void $as("store_audit_record");
+    # Only between nodes.
   }
   about @36 :Subject $byHand;
   # Of countErasures.
   reason @27 :Text $sparse;
   # For the audit log.
+  audit @52 :Data $sparse;
+  # Only between nodes: an Audit of record.capnp, which is stored with the change.
 
   struct Subject {
     # Leaves out orders to erase that are about others. Nodes of 0.2.0 count all.
@@ -354,6 +378,8 @@ struct Command {
       noteTakeover @6;
       noteReview @7;
       requestReview @8;
+      noteRevocation @9;
+      noteUse @10;
     }
   }
 
@@ -433,6 +459,8 @@ struct Command {
     tenant @2 :Text $sparse;
     token @3 :Data $sparse;
     keepsToken @4 :Bool;
+    expires @5 :Int64;
+    # 0: never.
   }
 }
 

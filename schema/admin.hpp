@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/audit_filter.hpp"
 #include "schema/backup.hpp"
 #include "schema/command.hpp"
 #include "schema/error.hpp"
@@ -52,7 +53,7 @@ struct change_cluster {
 /// journal, another node, every shard.
 struct the_journal {};
 
-/// The inbox of nobody in each.
+/// The keeper of each.
 struct every_shard {};
 
 using addressee = std::variant<std::string, user_id, conversation_id, session_id, shard_id,
@@ -62,6 +63,7 @@ struct give_command {
   addressee to;
   command_body what;
   std::string reason{}; ///< For the audit log.
+  std::string audit{};  ///< The encoded `command::audit`. Only mail between nodes has it.
 };
 
 /// Whether all that was ordered to be erased is hidden. If it is, every node that is up purges its
@@ -69,8 +71,9 @@ struct give_command {
 struct ask_erasure {
   uint64_t purge = 0;                ///< Chosen at random after the order; 0: only ask.
   std::string file{};                ///< SHA-256 of a file that was erased, if one was.
-  count_erasures about{};            ///< Counts only without `purge`.
+  count_erasures about{};            ///< Whose orders it waits for.
   std::vector<std::string> unkept{}; ///< SHA-256 of files that go unless somebody keeps them.
+  bool hidden = false;               ///< The caller has found no order, so none are counted.
 };
 
 enum class worker_order : uint16_t {
@@ -157,7 +160,7 @@ struct ask_steps {
 };
 
 struct list_entries {
-  enum class kind : uint16_t { users, rooms, keys, tenants, tenant_traffic, stalls };
+  enum class kind : uint16_t { users, rooms, keys, tenants, tenant_traffic, stalls, jobs };
 
   kind what = kind::users;
   std::string containing{};
@@ -170,6 +173,8 @@ struct ask_log {
   bool audit = false;
   std::string containing{};
 };
+
+using ask_audit = audit_filter;
 
 struct ask_operators {};
 
@@ -185,7 +190,15 @@ struct preview_change {
 
 /// Begins a job on this node, cancels its jobs, or asks how the last one stands.
 struct cluster_backup {
-  enum class verb : uint16_t { ask, create, verify, cancel, revoke_access, keep_access };
+  enum class verb : uint16_t {
+    ask,
+    create,
+    verify,
+    cancel,
+    revoke_access,
+    keep_access,
+    repeat_erasures
+  };
 
   verb what = verb::ask;
   backup_plan plan{}; ///< Without a target the schedule's plan is taken.
@@ -208,7 +221,7 @@ using request_body =
                       give_command, list_workers, ask_figures, follow, stop_following, ask_way,
                       renew, make_backup, compact, change_log, ask_erasure, at_nodes, ask_steps,
                       list_entries, ask_log, ask_operators, ask_backups, open_dashboard,
-                      preview_change, cluster_backup, backup_step, ask_secrets>>;
+                      preview_change, cluster_backup, backup_step, ask_secrets, ask_audit>>;
 
 struct request {
   uint64_t number = 0;

@@ -735,6 +735,12 @@ enum WordAction {
   # The text is stored, and a case is opened.
 }
 
+enum Registration {
+  # Whether people may create accounts with a name and a password.
+  open @0;
+  closed @1;
+}
+
 enum CaseDecision {
   # The state of a case. Only operators lock.
   open @0;
@@ -775,6 +781,15 @@ struct RoomType {
   # Replies stand and count only in their thread, unless they have `alsoInRoom`.
   pushEveryMessage @4 :Bool $optional;
   # Every message causes push notifications, also in a room of more than 256 members.
+  watcherRole @5 :Text $sparse $optional;
+  # One of `roles`. With it, non-members may watch the open rooms of this type, and have those
+  # permissions of the role that let them write, react and see the members.
+  preset @6 :Text $sparse $optional;
+  # Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`. The
+  # other fields override them, and a role replaces the preset's role of the same name.
+  without @7 :List(Text) $sparse $optional;
+  # The names of the preset's fields that are turned off, such as `threads_apart`. Over HTTP, the
+  # value false or an empty text does the same.
 
   struct TypedRole $json("TypedRole") {
     # A role and all of its permissions.
@@ -795,6 +810,20 @@ struct RightsProfile {
   # The names of rights that its users gain.
   deny @2 :List(Text);
   # The names of rights that its users lose.
+}
+
+struct AppSettings {
+  # The settings of the whole app.
+  registration @0 :Registration;
+  # With `closed`, only backends, operators and JWTs create accounts.
+  directory @1 :Text $sparse $optional;
+  # The directory of new users and rooms outside of tenants. Users who register get none.
+  roomType @2 :Text $sparse $optional;
+  # The type of new rooms that are created without one.
+  presence @3 :Visibility;
+  # The visibility of new users' presence, until they change it.
+  search @4 :Bool;
+  # Turns on the search for messages, and indexes the earlier ones.
 }
 
 struct ConversationHead {
@@ -898,7 +927,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Sends a message.
     ack @9 :Ack;
     # Acknowledges pushed messages.
-    read @10 :Cursor $member("to") $answer("conversation");
+    read @10 :Read $answer("conversation");
     # Marks all messages of a conversation up to the given seq as read.
     conversations @11 :ConversationsRequest $answer("conversations");
     # Lists the user's conversations.
@@ -1021,7 +1050,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Reads the text that a growing message has so far, for a reader that has missed a piece.
     resolve @64 :Text $member("text") $answer("resolved");
     # Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id.
-    # The user or room need not exist. Any API key may send this request.
+    # For an API key, the user or room need not exist. A user can resolve only the key of a room of
+    # which they are a member, or which their directory lists.
     getRoom @65 :Id $member("room") $answer("room");
     # Shows a room and its settings to a member or a backend.
     putUser @66 :PutUser $answer("user");
@@ -1155,6 +1185,114 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Shows a tenant's usage in one month, by day.
     putQuotas @126 :PutQuotas $answer("tenant");
     # Replaces the quotas of a tenant.
+    getUserDeletion @127 :ErasureRequest $answer("deletion");
+    # Tells how far the deletion of an account has come. This and the next five need the feature
+    # `erasure`.
+    eraseConversation @128 :DeleteConversation $answer("deletion");
+    # Deletes a room or a direct chat, and erases its data from the disks of all nodes.
+    getConversationDeletion @129 :DeletionRequest $answer("deletion");
+    # Tells how far the last deletion of a conversation has come.
+    eraseTenant @130 :TenantRequest $answer("deletion");
+    # Deletes a tenant, and erases its data from the disks of all nodes.
+    getTenantDeletion @131 :TenantRequest $answer("deletion");
+    # Tells how far the last deletion of a tenant has come.
+    deleteCase @132 :DeleteCase $answer("done");
+    # Deletes a case with its evidence.
+    scheduleTenantDeletion @133 :ScheduleTenantDeletion $answer("deletion");
+    # Suspends a tenant, and deletes it after some days. A repeat keeps the date.
+    cancelTenantDeletion @134 :TenantRequest $answer("tenant");
+    # Cancels a scheduled deletion. The tenant gets back the state that it had before.
+    deactivateUser @135 :ActivationRequest $answer("user");
+    # Keeps a user out, stops their notifications, and frees their seat in the tenant.
+    reactivateUser @136 :ActivationRequest $answer("user");
+    # Lets a deactivated user in again, if the tenant has a free seat.
+    auditRecords @137 :AuditRequest $answer("auditRecords");
+    # Reads the audit trail, oldest record first.
+    watch @138 :WatchRequest $answer("watching");
+    # Shows a room live on this connection. A non-member gets its new records, and everybody gets
+    # the viewer count and, with the permission `see_members`, changes of the members.
+    unwatch @139 :WatchRequest $answer("done");
+    # Ends a watch.
+    browseRooms @140 :BrowseRooms $answer("activeRooms");
+    # Lists the open rooms of a directory, with member counts.
+    issueViewerToken @141 :IssueViewerToken $answer("token");
+    # Issues a read-only token for anonymous viewers of watchable rooms. Use it with `quietLogin`,
+    # or over HTTP.
+    clearLive @142 :ClearLive $answer("done");
+    # Takes messages of a live room off the screens of its members.
+    putSettings @143 :AppSettings $answer("settings");
+    # Replaces the settings of the whole app.
+    settings @144 :Void $answer("settings");
+    # Shows the settings of the whole app.
+    putAppWords @145 :PutAppWords $answer("done");
+    # Replaces a word list that applies to the whole app.
+    appWords @146 :AppWordsRequest $answer("words");
+    # Shows a word list that applies to the whole app.
+  }
+
+  struct AppWordsRequest {
+    action @0 :WordAction $required;
+  }
+
+  struct PutAppWords {
+    action @0 :WordAction $required;
+    lines @1 :Text;
+    # A word or a phrase in each line. An empty text deletes the list.
+  }
+
+  struct WatchRequest {
+    conversation @0 :Id;
+  }
+
+  struct BrowseRooms {
+    directory @0 :Text $sparse $optional;
+    # Only services name a directory; users browse the one in which they are listed.
+    page @1 :Data $sparse $optional;
+    # The `next` of the previous answer. Leave it out to get the first page.
+    limit @2 :UInt32;
+    # The greatest number of rooms on the page, up to 256. The default is 50.
+  }
+
+  struct IssueViewerToken {
+    rooms @0 :List(Id) $required;
+    # The rooms that its holders may watch, at most 16.
+    seconds @1 :UInt32;
+    # How long the token is valid, at most a day. The default is an hour.
+  }
+
+  struct ClearLive {
+    room @0 :Id;
+    members @1 :List(Text) $required;
+    # The authors of the messages.
+    time @2 :Int64 $optional;
+    # The `time` of one message. Without it, all messages of the authors are cleared.
+  }
+
+  struct ScheduleTenantDeletion {
+    tenant @0 :Text $required;
+    # The name of the tenant.
+    afterDays @1 :UInt32 $required $form("positive");
+    # The deletion begins so many days from now. Another number than before sets a new date.
+  }
+
+  struct ActivationRequest {
+    name @0 :Text $required $form("name");
+  }
+
+  struct AuditRequest {
+    tenant @0 :Text $sparse $optional;
+    # Only the records of this tenant, which may have been deleted. By default it is the tenant of
+    # the request, and without one the answer has all records.
+    since @1 :Int64 $optional;
+    # Only records from this time on.
+    until @2 :Int64 $optional;
+    # Only records before this time.
+    page @3 :Data $sparse $optional;
+    # The `next` of the previous answer, or the `id` of a record. The page begins behind it.
+    limit @4 :UInt32;
+    # The most records in the page: up to 100, which is the default.
+    user @5 :Text $sparse $optional $form("name");
+    # Only the records whose target is this user, who may have been deleted.
   }
 
   struct DeleteConversation {
@@ -1162,6 +1300,16 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     counter @1 :UInt64 $form("own_counter");
     # An idempotency key, on a request-only connection. For at least a day, a repeat does not delete
     # the later messages of a direct chat.
+  }
+
+  struct DeletionRequest {
+    conversation @0 :Id;
+  }
+
+  struct DeleteCase {
+    conversation @0 :Id;
+    seq @1 :UInt64 $required;
+    # The seq of the reported message, or 0 for a room or a user.
   }
 
   struct ExportUser {
@@ -1207,7 +1355,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     suspended @1 :Bool;
     # The tenant's users and bound keys are disconnected, and cannot log in.
     deleteAfterDays @2 :UInt32 $optional $form("positive");
-    # Suspends the tenant, and deletes it so many days from now. A request without it cancels that.
+    # Schedules the deletion of an existing tenant, as `scheduleTenantDeletion` does. A request
+    # without it cancels that.
   }
 
   struct AddOutsiders {
@@ -1417,6 +1566,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     dataOnly @6 :Bool $optional;
     # FCM sends data messages to this Android device, and the app shows the notifications itself.
     words @7 :Words $sparse $optional;
+    threadMentions @8 :Bool $optional;
+    # The badge of this device also counts mentions in thread-only replies.
 
     struct Subscription $json("PushSubscription") {
       # A browser's push subscription, in the JSON form that the browser gives it.
@@ -1761,6 +1912,11 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # no other lock, and only an operator lifts it.
     rights @9 :Text $sparse $optional;
     # The name of the user's profile of rights, or an empty text for the default one.
+    moderator @10 :Bool $optional;
+    # The user moderates all watchable rooms of their tenant, or without a tenant those that have
+    # none.
+    avatarFromUser @11 :Bool $optional;
+    # The user chose this avatar, so the profile does not get `avatarTrusted`.
 
     struct Changes $json("UserChanges") {
       # The fields of the account that the request changes. The other fields stay as they are.
@@ -1770,6 +1926,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       confined @3 :Bool $optional;
       directory @4 :Bool $optional;
       rights @5 :Bool $optional;
+      moderator @6 :Bool $optional;
     }
   }
 
@@ -1971,6 +2128,12 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     maxBacklog @13 :UInt32 $optional;
     # Where the device is more than this many records behind, the node pushes only the last one. With
     # 0 it pushes all. It needs the feature `exact_list`.
+    compact @14 :Bool $optional;
+    # With `rowUpdates`: the node may push `counts` if a row has only been read, and pushed rows have
+    # no `last`. It needs the feature `compact`.
+    profiles @15 :Bool $optional;
+    # The node pushes `people` after a message whose sender's profile this connection has not got
+    # yet. It needs the feature `compact`.
   }
 
   struct Prove {
@@ -2134,6 +2297,15 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The device holds all messages of each conversation up to its cursor.
   }
 
+  struct Read {
+    conversation @0 :Id $member("to.conversation");
+    seq @1 :UInt64 $required $member("to.seq");
+    # The seq of the last message that the user has read.
+    compact @2 :Bool $optional;
+    # The answer is `counts` instead of `conversation`, and the mark itself causes no row update for
+    # this device. It needs the feature `compact`.
+  }
+
   struct ConversationsRequest $shape("ListPlace") {
     after @0 :Id $json("");
     # The last conversation of the previous page.
@@ -2167,6 +2339,10 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The list leaves out rooms that the user is no longer in. It needs the feature `exact_list`.
     previews @13 :Bool $optional;
     # Each row includes its `preview`. It needs the feature `exact_list`.
+    compact @14 :Bool $optional;
+    # Each row includes its `preview`, and no `last`. It needs the feature `compact`.
+    bySortTime @15 :Bool $optional;
+    # Orders and pages the list by `sort_time`, and not by `active`. Over HTTP this is the default.
 
     enum Which $json("ConversationList") {
       # The conversations that a list has, and their order.
@@ -2223,6 +2399,16 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     folded @11 :Bool $optional;
     # The page has only the messages and events of the timeline, with the reader's own reactions. The
     # records of edits, reactions and recalls are left out. It needs the feature `exact_list`.
+    skip @12 :Skip $optional;
+    # The events that a folded page leaves out.
+
+    enum Skip $json("SkippedEvents") {
+      # `hidden` are the events `members_changed`, and `members` all events about members.
+      none @0;
+      hidden @1;
+      members @2;
+      events @3;
+    }
   }
 
   struct SearchRequest $shape("PageBefore") {
@@ -2331,6 +2517,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       picture @20 :Data $member("text") $form("base64");
       # A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture.
     }
+    ifChanged @21 :Bool $optional;
+    # Stores no event if the setting has this value already. A picture always counts as changed.
   }
 
   struct ChangeMembers $tag("what") $words("change") {
@@ -2454,6 +2642,9 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     with @4 :List(Text) $sparse $optional;
     # With `people` in this list, the page includes the profiles of the users whom it names. With
     # `data`, it includes the app's data of memberships and profiles.
+    prefix @5 :Text $sparse $optional;
+    # Lists only the members whose name or display name has words that begin with these. The page
+    # includes their profiles.
 
     enum Which $json("MemberList") {
       # The people that a list of a room has.
@@ -2554,6 +2745,7 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     user @50 :User;
     token @51 :Token;
     people @52 :People;
+    # The node also pushes this to a device that has logged in with `profiles`.
     imported @53 :Imported;
     exported @54 :Exported;
     batches @55 :Batches;
@@ -2587,6 +2779,129 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     userExport @78 :UserExport;
     erasure @79 :Erasure;
     usage @80 :Usage;
+    counts @81 :Counts;
+    # The node also pushes this to a device that has logged in with `compact`.
+    deletion @82 :Deletion;
+    auditRecords @83 :AuditPage;
+    watching @84 :Watching;
+    # The node also pushes this after it has checked a watch again. Changes of the members may
+    # have been missed then.
+    watched @85 :Watched;
+    watchGap @86 :WatchGap;
+    watchEnded @87 :WatchEnded;
+    viewers @88 :Viewers;
+    memberChanges @89 :MemberChanges;
+    liveCleared @90 :LiveCleared;
+    settings @91 :AppSettings;
+  }
+
+  struct Watching {
+    # The state of a watch.
+    conversation @0 :Id;
+    head @1 :UInt64;
+    # The records after this seq come as `watched`.
+    first @2 :UInt64;
+    # The lowest seq that a non-member may read from the history while the watch lasts.
+    member @3 :Bool;
+    # The user is a member, so the records come as ordinary messages and not as `watched`.
+    viewers @4 :UInt32;
+    # The approximate number of connections that watch the room.
+    members @5 :UInt32;
+    # The number of members.
+    can @6 :List(Text);
+    # The permissions that the user has in the room.
+    version @7 :UInt64 $json("");
+    # Only the node uses it.
+  }
+
+  struct Watched {
+    # New records of a room that a non-member watches. Do not acknowledge them.
+    conversation @0 :Id;
+    records @1 :List(Data) $json("messages") $form("message");
+    # Oldest first. Events about members are left out, so seqs may be skipped.
+    people @2 :List(UserProfile) $sparse $optional;
+    # The profiles of their senders.
+  }
+
+  struct WatchGap {
+    # A watcher has missed these records, which may include edits and recalls of earlier messages.
+    conversation @0 :Id;
+    from @1 :UInt64;
+    to @2 :UInt64;
+  }
+
+  struct WatchEnded {
+    # The user may no longer watch the room.
+    conversation @0 :Id;
+    error @1 :Error;
+    # The error with which the node would refuse a new `watch`.
+  }
+
+  struct Viewers {
+    # The approximate number of connections that watch a room has changed.
+    conversation @0 :Id;
+    count @1 :UInt32;
+  }
+
+  struct MemberChanges {
+    # Members of a watched room have come, gone, or got another role.
+    conversation @0 :Id;
+    members @1 :List(Member);
+    # The new and the changed members, without their cursors and mutes.
+    left @2 :List(Id);
+    # The ids of the users who are no longer members.
+    total @3 :UInt32;
+    # The number of members.
+  }
+
+  struct LiveCleared {
+    # Remove the messages of this user from the screen of a live room.
+    conversation @0 :Id;
+    user @1 :Id $json("user_id");
+    since @2 :Int64;
+    # Only messages from this time on.
+    until @3 :Int64;
+    # Only messages up to this time.
+  }
+
+  struct AuditRecord $json("AuditRecord") {
+    # A change of access, keys, settings or a tenant, an export or a deletion.
+    id @0 :Data;
+    # Unique, and in the order of the times.
+    time @1 :Int64;
+    action @2 :Text;
+    # The action, such as delete-tenant. Later releases may add actions.
+    actorKind @3 :Text;
+    # One of user, backend, operator and node.
+    actor @4 :Text;
+    # The name of a user, SERVICE/KEY for an API key, or the operator's key.
+    tenant @5 :Text $sparse $optional;
+    target @6 :Text;
+    # The kind of what was changed, and its name or id: `tenant north`. A user who has been deleted
+    # has the hexadecimal id in the place of the name, also in `actor`.
+    detail @7 :Text $sparse $optional;
+    # The new values, such as `after_days=30`.
+    appId @8 :Text $sparse $optional;
+    # The app's id of the user in `target`, until that user is deleted.
+  }
+
+  struct AuditPage $json("AuditPage") {
+    # A page of the audit trail, oldest record first.
+    records @0 :List(AuditRecord);
+    next @1 :Data $sparse $optional;
+    # The `page` of the next request. It is missing on the last page. With `user`, an empty page may
+    # be followed by others.
+  }
+
+  struct Counts $json("ReadCounts") {
+    # The part of a row of the list that changes when the user reads. A field that is left out is 0.
+    conversation @0 :Id;
+    head @1 :UInt64;
+    # The counts are those of the row with this `head`.
+    read @2 :UInt64;
+    unread @3 :UInt64 $optional;
+    mentions @4 :UInt32 $optional;
+    unreadFrom @5 :UInt64 $optional;
   }
 
   struct Tenant $json("Tenant") {
@@ -2626,13 +2941,52 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     retainedBy @3 :List(Text) $sparse $optional;
     # The places that still had data of the user then: `evidence` of a case, or `events` that wait
     # for a webhook or a feed.
+    cases @4 :List(CaseName) $sparse $optional;
+    # The cases that retain data, up to 16 of them.
 
     enum State $json("ErasureState") {
       # An erasure is pending until every node has purged its disk.
       pending @0;
       erased @1;
       retained @2;
-      # All is erased except what `retained_by` names. Repeat the erasure once that is gone.
+      # All is erased except what `retained_by` names. It becomes `erased` once that is gone.
+    }
+  }
+
+  struct CaseName $json("CaseName") {
+    # Identifies a case.
+    conversation @0 :Id;
+    seq @1 :UInt64;
+  }
+
+  struct Deletion $json("Deletion") {
+    # The receipt of the deletion of a user, a conversation or a tenant.
+    state @0 :State;
+    requested @1 :Int64;
+    # The time at which the deletion began, or was scheduled.
+    finished @2 :Int64 $optional;
+    # The time at which the last node had purged its disk.
+    waitsFor @3 :Text $sparse $optional;
+    # A description of what the deletion is waiting for, meant for display.
+    retainedBy @4 :List(Text) $sparse $optional;
+    # The places that still have some of the data: `evidence` of a case, or `events` that wait for a
+    # webhook or a feed.
+    cases @5 :List(CaseName) $sparse $optional;
+    # The cases that retain data, up to 16 of them.
+    deleteAt @6 :Int64 $optional;
+    # The time at which a tenant's scheduled deletion begins.
+
+    enum State $json("DeletionState") {
+      # A deletion ends at `deleted`, and an erasure at `erased`.
+      deleting @0;
+      deleted @1;
+      # No request returns the data. It stays on disk until a compaction or an erasure.
+      erasing @2;
+      retained @3;
+      # All is erased except what `retained_by` names. It becomes `erased` once that is gone.
+      erased @4;
+      scheduled @5;
+      # The tenant is suspended until `delete_at`, and the deletion can still be cancelled.
     }
   }
 
@@ -2973,6 +3327,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     people @0 :List(UserProfile);
     incomplete @1 :Bool $optional;
     # A search in a directory may have further hits. More letters or words find them.
+    closed @2 :List(Id) $sparse $optional;
+    # In a push: the users whose accounts were closed. The client forgets their profiles.
   }
 
   struct Imported {
@@ -3052,6 +3408,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # A backend has locked the account.
     maxUsers @12 :UInt64 $optional;
     # The tenant's quota of users, if it has one. Concurrent requests can exceed it.
+    deactivated @13 :Bool $optional;
+    # A backend has deactivated the account.
+    moderator @14 :Bool $optional;
+    # The user moderates the watchable rooms of their tenant.
   }
 
   struct Piece {
@@ -3237,6 +3597,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       # The tenant to which the user belongs, if any.
       rights @12 :Text $sparse $optional;
       # The name of the user's profile of rights, if a backend has given one.
+      deactivated @13 :Bool $optional;
+      # A backend has deactivated the account.
+      moderator @14 :Bool $optional;
+      # The user moderates the watchable rooms of their tenant.
     }
   }
 
@@ -3289,6 +3653,14 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       limited @21 :List(Text) $sparse $optional;
       # The features that the room's size limits now: push, notices, rings, readers, typing or
       # receipts. Only `getRoom` has this field.
+      members @22 :UInt32 $optional;
+      # The number of members. Only `getRoom` and `browseRooms` give it.
+      watchable @23 :Bool $optional;
+      # Non-members may watch the room. Only `getRoom` and `browseRooms` give it.
+      viewers @24 :UInt32 $optional;
+      # The approximate number of connections that watch the room. Only `getRoom` gives it.
+      sortTime @25 :Int64 $optional;
+      # The time by which `queryRooms` orders the room: that of its last message.
     }
   }
 
@@ -3352,6 +3724,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # The app's own JSON object about the user, which backends write.
     can @6 :List(Text) $sparse $optional;
     # The rights that the user has. Only one's own profile shows them.
+    avatarTrusted @7 :Bool $optional;
+    # A backend has set the avatar. Without this, a client should load its URL only with the app's
+    # consent, because the host sees each reader.
   }
 
   struct OnlineTimes {
@@ -3495,6 +3870,10 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # Retention has deleted the messages before this seq. Only the rows of a page have this field.
     skipped @27 :Bool $optional;
     # The node skips the records before `next` because of `maxBacklog`. Only a push has this field.
+    sortTime @28 :Int64 $optional;
+    # The time of the last message of the timeline, or of the user's joining if that was later.
+    threadMentions @29 :UInt32 $optional;
+    # The unread thread-only replies that mention the user, up to 64.
 
     enum Kind {
       # The kind of a conversation.
@@ -3536,6 +3915,9 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     partial @12 :Bool $optional;
     # A part of the cluster is unavailable. The rows of its conversations may be out of date and
     # lack their last message, so the order, the filters and the totals may be wrong, too.
+    threadMentions @13 :UInt32 $optional;
+    # The sum of `thread_mentions` over all pages.
+    bySortTime @14 :Bool $json("");
   }
 
   struct HistoryPage {

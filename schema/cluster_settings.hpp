@@ -1,5 +1,6 @@
 #pragma once
 
+#include "schema/app_settings.hpp"
 #include "schema/operations.hpp"
 #include "schema/push_app.hpp"
 #include "schema/rights.hpp"
@@ -11,7 +12,8 @@
 namespace parley {
 
 /// The settings that all nodes share: webhooks, push apps, operators' keys, the schedule of
-/// backups, room types and profiles of rights. They are stored as `Webhooks` of webhook.capnp.
+/// backups, room types, profiles of rights and the app's settings. They are stored as `Webhooks` of
+/// webhook.capnp.
 struct cluster_settings {
   uint64_t version = 0; ///< Rises with each change.
   webhook_id last_id{};
@@ -20,6 +22,7 @@ struct cluster_settings {
   push_settings push{};
   parley::operations operations{};
   rights_settings rights{};
+  app_settings app{};
 
   const webhook* find(webhook_id id) const noexcept;
 
@@ -39,6 +42,15 @@ using settings_ptr = std::shared_ptr<const cluster_settings>;
 
 inline uint64_t version_of(const settings_ptr& x) noexcept {
   return x ? x->version : 0;
+}
+
+inline const app_settings& app_of(const settings_ptr& x) noexcept {
+  static const app_settings defaults;
+  return x ? x->app : defaults;
+}
+
+inline bool has_app_words(const settings_ptr& x) noexcept {
+  return x && x->app.word_lists != 0;
 }
 
 /// Whether `other` was newer, and has been taken.

@@ -10,6 +10,7 @@
 #include "schema/webhook.hpp"
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -60,7 +61,8 @@ struct add_key {
   scopes allows = scope::none;
   std::string tenant{};     ///< A new service belongs to it, and so do all of its keys.
   std::string token{};      ///< Without one, the node makes it.
-  bool keeps_token = false; ///< Only the scopes of an existing key change.
+  bool keeps_token = false; ///< Only the scopes and the expiry of an existing key change.
+  time_us expires = 0;      ///< 0: never.
 };
 
 struct remove_key {
@@ -96,7 +98,7 @@ struct erase_unlisted {
 
 /// To every shard. The file is banned from then on.
 struct erase_file {
-  std::string hash;    ///< SHA-256.
+  std::string hash; ///< SHA-256. With `unkept` it may be empty, for the uploads of deleted users.
   bool unkept = false; ///< Only to the file replicator: there is no ban, and it may be kept.
 };
 
@@ -229,7 +231,9 @@ struct change_operations {
     take_over,
     note_takeover,
     note_review,
-    request_review
+    request_review,
+    note_revocation,
+    note_use ///< Of the operator's key.
   };
 
   verb what = verb::add_operator;
@@ -277,14 +281,30 @@ struct revoke_access {
   scopes lost_scopes = scope::none;        ///< ... loses these scopes.
 };
 
-/// To the inbox that owns a tenant's rows, and only from nodes: repeats a suspension that a restore
+/// To the keeper of a tenant, and only from nodes: repeats a suspension that a restore
 /// has undone.
 struct suspend_tenant {};
 
-/// To the inbox that owns a tenant's rows: the answer to a wire::get_usage.
+/// To the keeper of a tenant: the answer to a wire::get_usage.
 struct show_usage {
   std::string month{};
 };
+
+// Only from nodes: these repeat what a restore has undone.
+
+/// To a user or a conversation: deletes it, and purges it from all disks.
+struct repeat_erasure {};
+
+/// The same to the keeper of a tenant.
+struct repeat_tenant_erasure {};
+
+/// To the keeper of a shard.
+struct repeat_wipe {
+  std::string order; ///< An encoded record::outbox.
+};
+
+/// To the keeper of a shard: stores the audit record of a command that changes no rows.
+struct store_audit_record {};
 
 using command_body = one_of<std::variant<
   inspect_state, inspect_message, passivate, lock_account, reset_password, disconnect_devices,
@@ -292,12 +312,14 @@ using command_body = one_of<std::variant<
   count_erasures, list_cases, show_case, decide_case, keep_case, suspend_account, read_case_file,
   change_webhook, copy_webhooks, show_webhooks, ask_dispatcher, dead_letters, check_key,
   erase_unlisted, change_push, show_push, test_push, change_operations, resolve_name, show_setup,
-  explain_delivery, change_service_token, revoke_access, show_usage, suspend_tenant>>;
+  explain_delivery, change_service_token, revoke_access, show_usage, suspend_tenant, repeat_erasure,
+  repeat_tenant_erasure, repeat_wipe, store_audit_record>>;
 extern template struct one_of<command_body::variant>;
 
 struct command {
   uint64_t ticket = 0;
   boxed<command_body> what; ///< Or all mail for rooms and inboxes would be twice as large.
+  std::shared_ptr<const record::audit> audit{}; ///< To be stored with the change, if it is set.
 };
 
 template <class... Ts>
@@ -331,7 +353,7 @@ inline webhook_id webhook_in(const command_body& x) noexcept {
 inline bool travels(const command_body& x) noexcept {
   return is_any<erase_messages, erase_user, erase_file, count_erasures, list_cases, show_case,
                 decide_case, keep_case, suspend_account, read_case_file, check_key, erase_unlisted,
-                test_push>(x)
+                test_push, store_audit_record>(x)
          || is_of_webhooks(x) || is_of_settings(x);
 }
 

@@ -31,7 +31,7 @@ constexpr user_id source_of_reports(conversation_id x) noexcept {
   return {x.high, ~x.low};
 }
 
-/// The inbox of nobody, who reads and writes what belongs to a shard and to no user.
+/// The id of a shard's keeper, which reads and writes what belongs to a shard and to no user.
 constexpr user_id nobody_in(shard_id shard) noexcept {
   return {uint64_t{shard.value} << 58, 1};
 }

@@ -68,6 +68,9 @@ constexpr session_id make_session(node_id node, uint64_t count) noexcept {
 /// way to the journal can be told from what this one sends.
 using writer_id = narrow_id<struct writer_tag>;
 
+/// The id of a keeper: nobody_in() its shard, or the owner of a tenant or a room type.
+using keeper_id = wide_id<struct keeper_tag>;
+
 /// A push token: the first 128 bits of its hash.
 using token_id = wide_id<struct token_tag>;
 

@@ -349,10 +349,10 @@ struct Message $tag("type") {
 struct PathRequest {
   # The parameters that may stand in a path.
   conversation @0 :Text;
-  # The id of a conversation, or @bob for the direct chat with bob. API keys may also write key:KEY
-  # or id:ID.
+  # The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may also write
+  # id:ID.
   room @1 :Text;
-  # The id of a room. API keys may also write key: and the app's key.
+  # The id of a room, or key: and the app's key.
   name @2 :Text;
   # The user, as @ and the name. API keys may also write id: and the app's id.
   member @3 :Text;
@@ -457,6 +457,8 @@ struct MessagesRequest {
   folded @9 :Bool;
   # The page has only the messages and events of the timeline, with the reader's own reactions. The
   # records of edits, reactions and recalls are left out. It needs the feature `exact_list`.
+  skip @10 :Client.ClientFrame.HistoryRequest.Skip;
+  # The events that a folded page leaves out.
 }
 
 struct RemovalRequest {

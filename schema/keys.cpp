@@ -3,6 +3,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/people.hpp"
+#include "schema/rows/row_kinds.hpp"
 
 #include <algorithm>
 #include <string>
@@ -21,17 +22,41 @@ namespace keys {
 
 namespace {
 
-template <class Tag>
-key start(wide_id<Tag> owner, char kind) {
-  key result;
-  result.byte(shard_of(owner).value).byte(static_cast<uint8_t>(kind)).id(owner);
-  return result;
-}
+using row_kinds::kind;
 
-key shard_key(shard_id shard, char kind) {
+key first_bytes(shard_id shard, char kind) {
   key result;
   result.byte(shard.value).byte(static_cast<uint8_t>(kind));
   return result;
+}
+
+key shard_key(shard_id shard, kind of) {
+  return first_bytes(shard, of.byte);
+}
+
+template <class Tag>
+key start(wide_id<Tag> owner, kind of) {
+  key result;
+  result.byte(shard_of(owner).value).byte(static_cast<uint8_t>(of.byte)).id(owner);
+  return result;
+}
+
+/// The rows of the owner, of each kind that `selects`.
+template <class Tag, class Predicate>
+std::vector<key_range> rows_of(wide_id<Tag> owner, Predicate selects) {
+  constexpr auto own =
+    std::is_same_v<wide_id<Tag>, user_id> ? row_kinds::owner::user : row_kinds::owner::conversation;
+  std::vector<key_range> result;
+  for (auto& x : row_kinds::table)
+    if ((x.owner == own || x.owner == row_kinds::owner::either) && selects(x))
+      result.push_back(with_prefix(first_bytes(shard_of(owner), x.byte).id(owner)));
+  return result;
+}
+
+bool is_erased_in(deletion which, const row_kinds::row_kind& x) {
+  using enum row_kinds::on_delete;
+  return x.deletion == erase || (x.deletion == keep_in_chat && which != deletion::of_chat)
+         || (x.deletion == with_tenant && which == deletion::of_tenant);
 }
 
 key node_key(char kind) {
@@ -62,7 +87,7 @@ constexpr size_t directory_word_bytes = 12;
 template <class Id>
 key directory_start(shard_id shard, std::string_view directory, std::string_view word) {
   auto lists = std::is_same_v<Id, user_id> ? "people/" : "rooms/";
-  auto result = shard_key(shard, 'D').id(user_of(lists + std::string{directory}));
+  auto result = shard_key(shard, "directory_entry").id(user_of(lists + std::string{directory}));
   for (size_t size = 1; size <= std::min(word.size(), directory_word_bytes); ++size)
     result.byte(static_cast<uint8_t>(1 + digest_of(directory, word.substr(0, size)) % UINT8_MAX));
   return result;
@@ -92,42 +117,42 @@ Id id_at_end(std::string_view key) {
 } // namespace
 
 key account(user_id user) {
-  return start(user, 'a');
+  return start(user, "account");
 }
 
 key mailbox(user_id user, conversation_id conversation) {
-  return start(user, 'b').id(conversation);
+  return start(user, "mailbox").id(conversation);
 }
 
 key contact(user_id user, user_id other) {
-  return start(user, 'k').id(other);
+  return start(user, "contact").id(other);
 }
 
 key cursor(user_id user, device_id device, conversation_id conversation) {
-  return start(user, 'v').number(device.value).id(conversation);
+  return start(user, "cursor").number(device.value).id(conversation);
 }
 
 key conversation(conversation_id conversation) {
-  return start(conversation, 'c');
+  return start(conversation, "conversation");
 }
 
 key member(conversation_id conversation, user_id user) {
-  return start(conversation, 'm').id(user);
+  return start(conversation, "member").id(user);
 }
 
 key message(conversation_id conversation, seq_t seq) {
-  return start(conversation, 't').number(seq);
+  return start(conversation, "message").number(seq);
 }
 
 key client_id(conversation_id conversation, user_id user, device_id device, uint64_t index) {
-  return start(conversation, 'd')
+  return start(conversation, "client_id")
     .id(user)
     .number(device.value)
     .byte(static_cast<uint8_t>(index % limits::client_id_slots));
 }
 
 key named_result(conversation_id conversation, user_id user, day_t day, uint64_t name) {
-  return start(conversation, 'i')
+  return start(conversation, "named_result")
     .id(user)
     .byte(static_cast<uint8_t>(day >> 8))
     .byte(static_cast<uint8_t>(day))
@@ -135,39 +160,39 @@ key named_result(conversation_id conversation, user_id user, day_t day, uint64_t
 }
 
 key outbox(conversation_id conversation, uint64_t version) {
-  return start(conversation, 'o').number(version);
+  return start(conversation, "outbox").number(version);
 }
 
 key revised(conversation_id conversation, seq_t seq) {
-  return start(conversation, 'e').number(seq);
+  return start(conversation, "revised").number(seq);
 }
 
 key reacted(conversation_id conversation, seq_t seq, user_id user) {
-  return start(conversation, 'r').number(seq).id(user);
+  return start(conversation, "reacted").number(seq).id(user);
 }
 
 key outsider(conversation_id conversation, user_id user) {
-  return start(conversation, 'w').id(user);
+  return start(conversation, "outsider").id(user);
 }
 
 key gone(conversation_id conversation, seq_t seq) {
-  return start(conversation, 'Z').number(seq | (seqs_per_gone_row - 1));
+  return start(conversation, "gone").number(seq | (seqs_per_gone_row - 1));
 }
 
 key mention(conversation_id conversation, user_id user, seq_t seq) {
-  return start(conversation, 'q').id(user).number(seq);
+  return start(conversation, "mention").id(user).number(seq);
 }
 
 key hidden(conversation_id conversation, user_id user, seq_t seq) {
-  return start(conversation, 'h').id(user).number(seq);
+  return start(conversation, "hidden").id(user).number(seq);
 }
 
 key uncounted(conversation_id conversation, user_id user, seq_t seq) {
-  return start(conversation, '6').id(user).number(seq);
+  return start(conversation, "uncounted").id(user).number(seq);
 }
 
 key_range list_view(user_id user, uint32_t view, uint64_t from) {
-  auto prefix = start(user, '4');
+  auto prefix = start(user, "list_entry");
   for (auto shift : {24, 16, 8, 0})
     prefix.byte(static_cast<uint8_t>(view >> shift));
   auto result = with_prefix(prefix);
@@ -184,23 +209,23 @@ uint64_t number_of_list_entry(std::string_view key) {
 }
 
 key list_totals(user_id user, uint64_t scope) {
-  return start(user, '5').number(scope);
+  return start(user, "list_totals").number(scope);
 }
 
 key_range list_views(user_id user) {
-  return with_prefix(start(user, '4'));
+  return with_prefix(start(user, "list_entry"));
 }
 
 key_range list_totals(user_id user) {
-  return with_prefix(start(user, '5'));
+  return with_prefix(start(user, "list_totals"));
 }
 
 key reply(conversation_id conversation, seq_t root, seq_t seq) {
-  return start(conversation, 'P').number(root).number(seq);
+  return start(conversation, "reply").number(root).number(seq);
 }
 
 key picture(conversation_id conversation, seq_t seq) {
-  return start(conversation, '1').number(seq);
+  return start(conversation, "picture").number(seq);
 }
 
 key room_picture(conversation_id room) {
@@ -208,11 +233,14 @@ key room_picture(conversation_id room) {
 }
 
 key active_room(user_id label, time_us active, conversation_id room) {
-  return shard_key(shard_of(room), '2').id(label).number(~static_cast<uint64_t>(active)).id(room);
+  return shard_key(shard_of(room), "active_room")
+    .id(label)
+    .number(~static_cast<uint64_t>(active))
+    .id(room);
 }
 
 key_range active_rooms(shard_id shard, user_id label, time_us active, conversation_id after) {
-  auto result = with_prefix(shard_key(shard, '2').id(label));
+  auto result = with_prefix(shard_key(shard, "active_room").id(label));
   result.from.number(~static_cast<uint64_t>(active)).id(after).byte(0);
   return result;
 }
@@ -222,129 +250,131 @@ time_us time_of_active_room(std::string_view key) {
 }
 
 key scheduled(conversation_id conversation, user_id user, uint64_t id) {
-  return start(conversation, '3').id(user).number(id);
+  return start(conversation, "scheduled").id(user).number(id);
 }
 
 key_range scheduled(conversation_id conversation, user_id user) {
-  return with_prefix(start(conversation, '3').id(user));
+  return with_prefix(start(conversation, "scheduled").id(user));
 }
 
 key_range scheduled(conversation_id conversation) {
-  return with_prefix(start(conversation, '3'));
+  return with_prefix(start(conversation, "scheduled"));
 }
 
 key follower(conversation_id conversation, user_id user, seq_t root) {
-  return start(conversation, 'N').id(user).number(~root);
+  return start(conversation, "follower").id(user).number(~root);
 }
 
 key posting(conversation_id conversation, uint64_t term, seq_t seq) {
-  return start(conversation, 'j').number(term).number(~seq);
+  return start(conversation, "posting").number(term).number(~seq);
 }
 
 key room_log_entry(conversation_id room, uint64_t index) {
-  return start(room, 'l').number(~index);
+  return start(room, "room_log_entry").number(~index);
 }
 
 key links(conversation_id room) {
-  return start(room, 'L');
+  return start(room, "links");
 }
 
 key report_case(conversation_id conversation, seq_t seq) {
-  return start(conversation, 'x').number(seq);
+  return start(conversation, "case").number(seq);
 }
 
 key evidence(conversation_id conversation, seq_t seq) {
-  return start(conversation, 'E').number(seq);
+  return start(conversation, "evidence").number(seq);
 }
 
 key reports_made(user_id user) {
-  return start(user, 'X');
+  return start(user, "reports_made");
 }
 
 key erasure_receipt(user_id user) {
-  return start(user, '0');
+  return start(user, "erasure_receipt");
 }
 
 key user_keys(user_id user) {
-  return start(user, 'K');
+  return start(user, "user_keys");
 }
 
 key vault(user_id user, uint8_t slot) {
-  return start(user, 'A').byte(slot);
+  return start(user, "vault").byte(slot);
 }
 
 key push_user(user_id user) {
-  return start(user, 'Q');
+  return start(user, "push_user");
 }
 
 key alerted(user_id user, conversation_id conversation) {
-  return start(user, 'J').id(conversation);
+  return start(user, "alerted").id(conversation);
 }
 
 key token_owner(token_id token) {
-  return start(token, 'O');
+  return start(token, "token_owner");
 }
 
 key key_log_entry(conversation_id conversation, uint64_t epoch) {
-  return start(conversation, 'G').number(epoch);
+  return start(conversation, "key_log_entry").number(epoch);
 }
 
 key invitation(user_id user, conversation_id room) {
-  return start(user, 'f').id(room);
+  return start(user, "invitation").id(room);
 }
 
 key unlisted(user_id user, conversation_id conversation) {
-  return start(user, 'U').id(conversation);
+  return start(user, "unlisted").id(conversation);
 }
 
 key banned_file(shard_id shard, file_id file) {
-  return shard_key(shard, 'B').id(file);
+  return shard_key(shard, "banned_file").id(file);
 }
 
 key kept_file(user_id user, file_id file) {
-  return shard_key(shard_of(user), 'y').id(file).id(user);
+  return shard_key(shard_of(user), "kept_file").id(file).id(user);
 }
 
 key naming(user_id user, conversation_id conversation, seq_t seq) {
-  return start(user, 'z').id(conversation).number(seq);
+  return start(user, "naming").id(conversation).number(seq);
 }
 
 key file_usage(user_id user, uint64_t tenant) {
-  auto result = start(user, 'g');
+  auto result = start(user, "file_usage");
   return tenant == 0 ? result : result.number(tenant);
 }
 
 key file_claim(user_id user, file_id file, uint64_t tenant) {
-  return start(user, 'g').id(file).number(tenant);
+  return start(user, "file_usage").id(file).number(tenant);
 }
 
 key_range file_claims(user_id user, file_id file) {
-  return with_prefix(start(user, 'g').id(file));
+  return with_prefix(start(user, "file_usage").id(file));
 }
 
 key online_session(user_id user, uint64_t count) {
   auto slot = count % limits::online_sessions_kept;
-  return start(user, 'u').byte(static_cast<uint8_t>(slot >> 8)).byte(static_cast<uint8_t>(slot));
+  return start(user, "online_session")
+    .byte(static_cast<uint8_t>(slot >> 8))
+    .byte(static_cast<uint8_t>(slot));
 }
 
 key change_note(user_id user, conversation_id conversation) {
-  return shard_key(shard_of(conversation), 'p').id(user).id(conversation);
+  return shard_key(shard_of(conversation), "change_note").id(user).id(conversation);
 }
 
 key_range change_notes(user_id user, shard_id shard) {
-  return with_prefix(shard_key(shard, 'p').id(user));
+  return with_prefix(shard_key(shard, "change_note").id(user));
 }
 
 key reclaimed(conversation_id conversation) {
-  return start(conversation, 's');
+  return start(conversation, "reclaimed");
 }
 
 bool is_reclaimed(const key& x) noexcept {
-  return x.bytes().size() == owner_bytes && x.bytes()[1] == 's';
+  return x.bytes().size() == owner_bytes && kind{"reclaimed"}.has(x.bytes());
 }
 
 key notification(time_us time, user_id user, conversation_id conversation, seq_t seq) {
-  return shard_key(shard_of(user), 'n')
+  return shard_key(shard_of(user), "notice")
     .number(static_cast<uint64_t>(time))
     .id(user)
     .number(conversation.low)
@@ -352,7 +382,7 @@ key notification(time_us time, user_id user, conversation_id conversation, seq_t
 }
 
 key id_secret() {
-  return start(nobody_in({0}), 'S');
+  return start(nobody_in({0}), "id_secret");
 }
 
 key directory_entry(std::string_view directory, std::string_view word, user_id user) {
@@ -372,43 +402,43 @@ template key_range directory_entries<user_id>(shard_id, std::string_view, std::s
 template key_range directory_entries<conversation_id>(shard_id, std::string_view, std::string_view);
 
 key settings(shard_id shard) {
-  return start(nobody_in(shard), 'H');
+  return start(nobody_in(shard), "settings");
 }
 
 key replays(shard_id shard, webhook_id webhook) {
-  return start(nobody_in(shard), 'R').number(webhook.value);
+  return start(nobody_in(shard), "replays").number(webhook.value);
 }
 
 key webhook_places(conversation_id conversation) {
-  return start(conversation, 'W');
+  return start(conversation, "webhook_places");
 }
 
 key person_event(user_id user, webhook_id webhook, time_us time) {
-  return start(user, 'V').number(webhook.value).number(static_cast<uint64_t>(time));
+  return start(user, "person_event").number(webhook.value).number(static_cast<uint64_t>(time));
 }
 
 key dead_letter(event_source source, webhook_id webhook, uint64_t number) {
-  return start(source, 'F').number(webhook.value).number(number);
+  return start(source, "dead_letter").number(webhook.value).number(number);
 }
 
 key tenant(user_id owner) {
-  return start(owner, 'M');
+  return start(owner, "tenant");
 }
 
 key tenant_tombstone(user_id owner) {
-  return start(owner, 'C').byte(UINT8_MAX);
+  return start(owner, "words").byte(UINT8_MAX);
 }
 
 key words_version(user_id owner) {
-  return start(owner, 'C').byte(0);
+  return start(owner, "words").byte(0);
 }
 
 key words(user_id owner, uint8_t action) {
-  return start(owner, 'C').byte(1 + action);
+  return start(owner, "words").byte(1 + action);
 }
 
 key tenant_entry(user_id tenant, entry_kind kind, user_id of) {
-  return shard_key(shard_of(of), 'I').id(tenant).byte(static_cast<uint8_t>(kind)).id(of);
+  return shard_key(shard_of(of), "tenant_entry").id(tenant).byte(static_cast<uint8_t>(kind)).id(of);
 }
 
 key tenant_entry(user_id tenant, entry_kind kind, conversation_id of) {
@@ -420,19 +450,19 @@ key case_entry(user_id tenant, conversation_id conversation, seq_t seq) {
 }
 
 key tenants_prefix() {
-  return shard_key({0}, 'M');
+  return shard_key({0}, "tenant");
 }
 
 key entries_prefix(user_id tenant, entry_kind kind) {
-  return shard_key({0}, 'I').id(tenant).byte(static_cast<uint8_t>(kind));
+  return shard_key({0}, "tenant_entry").id(tenant).byte(static_cast<uint8_t>(kind));
 }
 
 key cases_prefix() {
-  return shard_key({0}, 'x');
+  return shard_key({0}, "case");
 }
 
 key usage(shard_id shard, uint64_t tenant, usage_part part) {
-  return shard_key(shard, '7').number(tenant).byte(static_cast<uint8_t>(part));
+  return shard_key(shard, "usage").number(tenant).byte(static_cast<uint8_t>(part));
 }
 
 key usage_of_period(shard_id shard, uint64_t tenant, usage_part part, uint64_t period) {
@@ -444,7 +474,7 @@ key usage_of_day(shard_id shard, uint64_t tenant, day_t day) {
 }
 
 key usage_due(shard_id shard, uint64_t period, uint64_t tenant) {
-  return shard_key(shard, '8').number(period).number(tenant);
+  return shard_key(shard, "usage_due").number(period).number(tenant);
 }
 
 key_range usage_due(shard_id shard, uint64_t period) {
@@ -465,15 +495,15 @@ uint64_t period_of_usage_due(std::string_view key) {
 }
 
 key purge_mark(user_id owner) {
-  return start(owner, '9');
+  return start(owner, "purge_mark");
 }
 
 key purge_mark(conversation_id owner) {
-  return start(owner, '9');
+  return start(owner, "purge_mark");
 }
 
 bool is_purge_mark(std::string_view key) noexcept {
-  return key.size() == owner_bytes && key[1] == '9';
+  return key.size() == owner_bytes && key[1] == kind{"purge_mark"}.byte;
 }
 
 key purge_note(purge_reach reach, user_id owner, uint64_t number) {
@@ -484,7 +514,7 @@ key_range purge_notes() {
   return with_prefix(node_key('z'));
 }
 
-/// The keys of some kinds do not begin with their owner. The inbox of nobody also stands for the
+/// The keys of some kinds do not begin with their owner. A shard's keeper also stands for the
 /// copies of names and titles that any user or outbox of its shard once had.
 std::vector<key_range> ranges_of_purge_note(std::string_view key) {
   auto reach = static_cast<purge_reach>(key[2]);
@@ -494,38 +524,92 @@ std::vector<key_range> ranges_of_purge_note(std::string_view key) {
     return {everything(group_id{shard.value})};
   if (reach != purge_reach::owner)
     return {with_prefix({})};
-  std::string_view whole_kinds = owner == nobody_in(shard) ? "2DFIOV_nyXbfko" : "2DFIOV_ny";
   std::vector<key_range> result;
-  for (auto kind = '0'; kind <= 'z'; ++kind)
-    result.push_back(with_prefix(whole_kinds.find(kind) == std::string_view::npos
-                                   ? start(owner, kind)
-                                   : shard_key(shard, kind)));
+  for (auto& x : row_kinds::table) {
+    auto prefix = first_bytes(shard, x.byte);
+    auto is_whole = x.purge == row_kinds::in_purge::of_shard
+                    || (x.purge == row_kinds::in_purge::with_copies && owner == nobody_in(shard));
+    result.push_back(with_prefix(is_whole ? prefix : prefix.id(owner)));
+  }
   return result;
 }
 
-std::vector<key_range> lesser_rows_of(conversation_id conversation) {
-  std::vector<key_range> result;
-  for (auto kind : std::string_view{"mdierjwqhZPNYlLGsWF136"})
-    result.push_back(with_prefix(start(conversation, kind)));
+/// A conversation's own events have another owner than its other rows.
+std::vector<key_range> rows_to_delete(conversation_id conversation, deletion which) {
+  auto result = rows_of(conversation, [which](auto& x) { return is_erased_in(which, x); });
   for (auto& range : own_events(conversation))
-    result.push_back(range);
+    if (is_erased_in(which, *row_kinds::kind_of(range.from.bytes())))
+      result.push_back(range);
   return result;
 }
 
 std::array<key_range, 2> own_events(conversation_id conversation) {
   auto source = source_of_reports(conversation);
-  return {with_prefix(start(source, 'V')), with_prefix(start(source, 'F'))};
+  return {with_prefix(start(source, "person_event")), with_prefix(start(source, "dead_letter"))};
 }
 
-std::vector<key_range> lesser_rows_of(user_id user) {
-  std::vector<key_range> result;
-  for (auto kind : std::string_view{"bkvYXKAQJfUzguVF45"})
-    result.push_back(with_prefix(start(user, kind)));
-  return result;
+std::vector<key_range> rows_to_delete(user_id user) {
+  return rows_of(user, [](auto& x) { return is_erased_in(deletion::of_tenant, x); });
+}
+
+std::vector<key_range> rows_to_erase(user_id user) {
+  return rows_of(user, [](auto& x) { return x.erasure == row_kinds::on_erase::erase; });
+}
+
+key job(user_id owner, uint8_t job_kind, uint64_t number) {
+  return start(owner, "job").byte(job_kind).number(number);
+}
+
+key deleted_file(shard_id shard, user_id subject, user_id keeper, day_t until, file_id file) {
+  return deleted_files_prefix(shard, subject)
+    .id(keeper)
+    .byte(static_cast<uint8_t>(until >> 8))
+    .byte(static_cast<uint8_t>(until))
+    .number(file.high);
+}
+
+key deleted_files_prefix(shard_id shard, user_id subject) {
+  return shard_key(shard, "deleted_file").id(subject);
+}
+
+user_id keeper_of_deleted_file(std::string_view key) {
+  return user_at_end(key.substr(0, owner_bytes + sizeof(user_id)));
+}
+
+key file_index(user_id user, file_id file) {
+  return start(user, "file_index").id(file);
+}
+
+key_range file_index(user_id user) {
+  return with_prefix(start(user, "file_index"));
+}
+
+key involvement(conversation_id conversation, user_id user, seq_t seq) {
+  return start(conversation, "involvement").id(user).number(seq);
+}
+
+key closed_chat(user_id user, conversation_id conversation) {
+  return start(user, "closed_chat").id(conversation);
+}
+
+key kept_mute(user_id user, conversation_id conversation) {
+  return start(user, "kept_mute").id(conversation);
+}
+
+key_range closed_chats(user_id user) {
+  return with_prefix(start(user, "closed_chat"));
+}
+
+key_range person_events(user_id user) {
+  return with_prefix(start(user, "person_event"));
+}
+
+key_range kept_files(shard_id shard) {
+  return with_prefix(shard_key(shard, "kept_file"));
 }
 
 key task(const timer_owner& owner, time_us at, uint64_t number) {
-  return std::visit([](auto id) { return start(id, 'Y'); }, owner)
+  return std::visit([](auto id) { return start(id, "task"); }, owner)
     .number(static_cast<uint64_t>(at))
     .number(number);
 }
@@ -540,7 +624,7 @@ key_range tasks(const timer_owner& owner, time_us from, time_us to) {
 }
 
 key_range timers(shard_id shard, time_us from, time_us to) {
-  auto all = start(nobody_in(shard), 'T');
+  auto all = start(nobody_in(shard), "timer");
   return {key{all}.number(static_cast<uint64_t>(from)), all.number(static_cast<uint64_t>(to))};
 }
 
@@ -630,8 +714,7 @@ key applied(group_id group) {
 bool is_of_messages(const key& x) noexcept {
   auto bytes = x.bytes();
   auto any = message({}, 0);
-  return bytes.size() == any.bytes().size() && static_cast<uint8_t>(bytes[0]) < shard_count
-         && bytes[1] == 't';
+  return bytes.size() == any.bytes().size() && kind{"message"}.has(bytes);
 }
 
 seq_t seq_at_end(std::string_view message_key) {
@@ -682,52 +765,53 @@ key_range with_prefix(const key& prefix) {
 }
 
 key_range mailboxes(user_id user) {
-  return with_prefix(start(user, 'b'));
+  return with_prefix(start(user, "mailbox"));
 }
 
 key_range contacts(shard_id shard) {
-  return with_prefix(key{}.byte(shard.value).byte('k'));
+  return with_prefix(shard_key(shard, "contact"));
 }
 
 key_range contacts(user_id user) {
-  return with_prefix(start(user, 'k'));
+  return with_prefix(start(user, "contact"));
 }
 
 key_range online_sessions(user_id user) {
-  return with_prefix(start(user, 'u'));
+  return with_prefix(start(user, "online_session"));
 }
 
 key_range cursors(user_id user, device_id device) {
-  return with_prefix(start(user, 'v').number(device.value));
+  return with_prefix(start(user, "cursor").number(device.value));
 }
 
 key_range members(conversation_id conversation) {
-  return with_prefix(start(conversation, 'm'));
+  return with_prefix(start(conversation, "member"));
 }
 
 key_range messages(conversation_id conversation, seq_t from, seq_t to) {
-  auto all = with_prefix(start(conversation, 't'));
+  auto all = with_prefix(start(conversation, "message"));
   return {message(conversation, from), to == UINT64_MAX ? all.to : message(conversation, to + 1)};
 }
 
 key_range client_ids(conversation_id conversation, user_id user) {
-  return with_prefix(start(conversation, 'd').id(user));
+  return with_prefix(start(conversation, "client_id").id(user));
 }
 
 key_range client_ids(conversation_id conversation, user_id user, device_id device) {
-  return with_prefix(start(conversation, 'd').id(user).number(device.value));
+  return with_prefix(start(conversation, "client_id").id(user).number(device.value));
 }
 
 std::array<key_range, 2> results(conversation_id conversation) {
-  return {with_prefix(start(conversation, 'd')), with_prefix(start(conversation, 'i'))};
+  return {with_prefix(start(conversation, "client_id")),
+          with_prefix(start(conversation, "named_result"))};
 }
 
 key_range outbox(conversation_id conversation) {
-  return with_prefix(start(conversation, 'o'));
+  return with_prefix(start(conversation, "outbox"));
 }
 
 key_range outbox(shard_id shard) {
-  return with_prefix(shard_key(shard, 'o'));
+  return with_prefix(shard_key(shard, "outbox"));
 }
 
 key_range revised(conversation_id conversation, seq_t from, seq_t to) {
@@ -735,7 +819,7 @@ key_range revised(conversation_id conversation, seq_t from, seq_t to) {
 }
 
 key_range outsiders(conversation_id conversation) {
-  return with_prefix(start(conversation, 'w'));
+  return with_prefix(start(conversation, "outsider"));
 }
 
 key_range gone_from(conversation_id conversation, seq_t from) {
@@ -747,11 +831,11 @@ key_range mentions(conversation_id conversation, user_id user, seq_t from, seq_t
 }
 
 key_range reacted(conversation_id conversation, seq_t seq) {
-  return with_prefix(start(conversation, 'r').number(seq));
+  return with_prefix(start(conversation, "reacted").number(seq));
 }
 
 key_range reactors(conversation_id conversation, seq_t seq, user_id after) {
-  return behind(start(conversation, 'r').number(seq), after);
+  return behind(start(conversation, "reacted").number(seq), after);
 }
 
 key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to) {
@@ -760,35 +844,35 @@ key_range replies(conversation_id conversation, seq_t root, seq_t from, seq_t to
 
 key_range followed(conversation_id conversation, user_id user, seq_t before) {
   return {follower(conversation, user, before - 1),
-          with_prefix(start(conversation, 'N').id(user)).to};
+          with_prefix(start(conversation, "follower").id(user)).to};
 }
 
 key_range alerted(user_id user) {
-  return with_prefix(start(user, 'J'));
+  return with_prefix(start(user, "alerted"));
 }
 
 key_range invitations(user_id user) {
-  return with_prefix(start(user, 'f'));
+  return with_prefix(start(user, "invitation"));
 }
 
 key_range unlisted(user_id user) {
-  return with_prefix(start(user, 'U'));
+  return with_prefix(start(user, "unlisted"));
 }
 
 key_range namings(user_id user) {
-  return with_prefix(start(user, 'z'));
+  return with_prefix(start(user, "naming"));
 }
 
 key_range cases(conversation_id conversation) {
-  return with_prefix(start(conversation, 'x'));
+  return with_prefix(start(conversation, "case"));
 }
 
 key_range cases(shard_id shard) {
-  return with_prefix(shard_key(shard, 'x'));
+  return with_prefix(shard_key(shard, "case"));
 }
 
 key_range evidence(shard_id shard) {
-  return with_prefix(shard_key(shard, 'E'));
+  return with_prefix(shard_key(shard, "evidence"));
 }
 
 key_range key_log(conversation_id conversation, uint64_t after, uint64_t last) {
@@ -797,16 +881,16 @@ key_range key_log(conversation_id conversation, uint64_t after, uint64_t last) {
 }
 
 key_range keepers(shard_id shard, file_id file) {
-  return with_prefix(shard_key(shard, 'y').id(file));
+  return with_prefix(shard_key(shard, "kept_file").id(file));
 }
 
 key_range room_log(conversation_id room, uint64_t before) {
-  return {room_log_entry(room, before - 1), with_prefix(start(room, 'l')).to};
+  return {room_log_entry(room, before - 1), with_prefix(start(room, "room_log_entry")).to};
 }
 
 key_range postings(conversation_id conversation, uint64_t term, seq_t before) {
   return {posting(conversation, term, before - 1),
-          with_prefix(start(conversation, 'j').number(term)).to};
+          with_prefix(start(conversation, "posting").number(term)).to};
 }
 
 key_range hidden(conversation_id conversation, user_id user, seq_t from, seq_t to) {
@@ -814,7 +898,7 @@ key_range hidden(conversation_id conversation, user_id user, seq_t from, seq_t t
 }
 
 key_range kept_files(shard_id shard, uint8_t first) {
-  return with_prefix(shard_key(shard, 'y').byte(first));
+  return with_prefix(shard_key(shard, "kept_file").byte(first));
 }
 
 key_range log_entries(group_id group, uint64_t from, uint64_t to) {
@@ -822,35 +906,35 @@ key_range log_entries(group_id group, uint64_t from, uint64_t to) {
 }
 
 key_range accounts(shard_id shard, user_id after) {
-  return behind(shard_key(shard, 'a'), after);
+  return behind(shard_key(shard, "account"), after);
 }
 
 key_range conversations(shard_id shard, conversation_id after) {
-  return behind(shard_key(shard, 'c'), after);
+  return behind(shard_key(shard, "conversation"), after);
 }
 
 key_range notices(shard_id shard) {
-  return with_prefix(shard_key(shard, 'n'));
+  return with_prefix(shard_key(shard, "notice"));
 }
 
 key_range replays(shard_id shard) {
-  return with_prefix(start(nobody_in(shard), 'R'));
+  return with_prefix(start(nobody_in(shard), "replays"));
 }
 
 key_range webhook_places(shard_id shard) {
-  return with_prefix(shard_key(shard, 'W'));
+  return with_prefix(shard_key(shard, "webhook_places"));
 }
 
 key_range person_events(shard_id shard) {
-  return with_prefix(shard_key(shard, 'V'));
+  return with_prefix(shard_key(shard, "person_event"));
 }
 
 key_range person_events(user_id user, webhook_id webhook) {
-  return with_prefix(start(user, 'V').number(webhook.value));
+  return with_prefix(start(user, "person_event").number(webhook.value));
 }
 
 key_range dead_letters(shard_id shard) {
-  return with_prefix(shard_key(shard, 'F'));
+  return with_prefix(shard_key(shard, "dead_letter"));
 }
 
 key_range room_log(conversation_id room, uint64_t first, uint64_t last) {
@@ -868,29 +952,18 @@ event_key event_of(std::string_view key) {
 }
 
 std::optional<place> place_of(std::string_view key) {
-  constexpr size_t id = 16;
-  constexpr size_t number = 8;
-  if (key.size() < owner_bytes + number || static_cast<uint8_t>(key[0]) >= shard_count)
-    return std::nullopt;
-  place result{conversation_at_end(key.substr(0, owner_bytes)), 0};
-  switch (key[1]) {
-    case 't':
-    case 'e':
-    case 'q':
-    case 'h':
-    case '6':
-    case 'P':
-    case 'Z':
-    case '1':
-      result.seq = seq_at_end(key);
-      return result;
-    case 'r':
-      result.seq = seq_at_end(key.substr(0, key.size() - id));
-      return result;
-    case 'j':
-    case 'N':
-      result.seq = ~seq_at_end(key);
-      return result;
+  using row_kinds::expires;
+  auto of = key.size() >= owner_bytes + sizeof(seq_t) ? row_kinds::kind_of(key) : nullptr;
+  auto at = [key](seq_t seq) {
+    return place{conversation_at_end(key.substr(0, owner_bytes)), seq};
+  };
+  switch (of != nullptr ? of->expiry : expires::never) {
+    case expires::with_last_seq:
+      return at(seq_at_end(key));
+    case expires::with_seq_before_user:
+      return at(seq_at_end(key.substr(0, key.size() - sizeof(user_id))));
+    case expires::with_inverted_seq:
+      return at(~seq_at_end(key));
     default:
       return std::nullopt;
   }
@@ -899,15 +972,16 @@ std::optional<place> place_of(std::string_view key) {
 std::optional<day_t> day_of(std::string_view key) {
   constexpr size_t id = 16;
   constexpr size_t number = 8;
-  if (key.size() < owner_bytes + id + number || static_cast<uint8_t>(key[0]) >= shard_count)
+  auto of = key.size() >= owner_bytes + id + number ? row_kinds::kind_of(key) : nullptr;
+  if (of == nullptr)
     return std::nullopt;
   auto behind_user = key.substr(owner_bytes + id);
-  if (key[1] == 'i')
+  if (of->expiry == row_kinds::expires::after_day)
     return static_cast<day_t>(static_cast<uint8_t>(behind_user[0]) << 8
                               | static_cast<uint8_t>(behind_user[1]));
   device_id device{seq_at_end(behind_user.substr(0, number))};
   for (auto x : {device, device_id{~device.value}}) // As origin::sender() has it.
-    if (key[1] == 'd' && is_temporary(x))
+    if (of->expiry == row_kinds::expires::with_device && is_temporary(x))
       return made_on(x);
   return std::nullopt;
 }

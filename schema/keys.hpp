@@ -21,7 +21,7 @@
 //                  Raft group keeps for itself; 255 is the node's own range
 //   kind, rest   = 'a' user                              Account
 //                | 'b' user conversation                 Mailbox
-//                | '4' user view number conversation     Counter (it is in that view of the list: 1)
+//                | '4' user view number conversation     Counter (it is in that view of the list: 1), ContactIndex
 //                | '5' user scope                        ListTotals
 //                | 'k' user user                         Contact
 //                | 'v' user device conversation          Cursor
@@ -73,7 +73,7 @@
 //                | 'S' user                              IdSecret (of nobody, in shard 0)
 //                | 'D' directory word (user | conversation)  Counter (the name or title has the word: 1)
 //                | 'M' tenant                            Tenant
-//                | 'C' (tenant | type) slot              Counter (slot 0: the version; 255: the tenant was deleted: 1), Words
+//                | 'C' (tenant | type | app) slot        Counter (slot 0: the version; 255: the tenant was deleted: 1), Words
 //                | 'I' tenant entry (user | conversation) [seq]  Counter (it is the tenant's: 1)
 //                | '_' [topic [time] owner]              Counter (an entry of rows/catalog.hpp; alone: it is complete)
 //                | 'W' conversation                      Places (of webhooks)
@@ -82,6 +82,13 @@
 //                | '7' tag part rest                     Usage (of the tenant in this shard: see usage_part)
 //                | '8' period tag                        Counter (the tenant has usage rows of that period: 1)
 //                | '9' owner                             nothing (a purge mark: it is only ever deleted)
+//                | '!' owner job number                  Job (how far it has come)
+//                | '#' owner user day file2              KeptFile (it lost its last use in the owner's name; in any shard)
+//                | '$' user file                         KeptFile (an index of the user's rows 'y')
+//                | '%' conversation user seq             Counter (core/timeline/involvement.hpp: 1)
+//                | '&' user conversation                 Counter (it may be a direct chat of the closed account: 1)
+//                | '*' tag time number                   Audit (rows/audit_rows.hpp)
+//                | '+' user conversation                 Counter (the deleted direct chat is muted until then)
 //                | 'f' | 'a' | 'n'                       Counter (format, agreed one, starts)
 //                | 'c'                                   NodeIdentity
 //                | 'r' | 'b'                             Counter (a restore has begun: 1; its backup's time)
@@ -103,12 +110,14 @@
 //   tenant, type                              = 16 bytes: the inbox that owns its rows (tenants.hpp)
 //   tag                                       = 8 bytes: a tenant_tag() (tenants.hpp)
 //   view, scope                               = 4 and 8 bytes (core/inbox/list/list_layout.hpp)
-//   topic                                     = 1 byte: a catalog::topic; only `due` has a time
+//   topic                                     = 1 byte: a catalog::topic; `due` and `key_expiry` have a time
 //   entry                                     = 1 byte: a keys::entry_kind; only a case has a seq
 //   device, seq, version, index, term, time   = 8 bytes
 //   label                                     = 16 bytes: a hash of a tenant, and of a tag or a room type
 //   -seq, -index, -root, -time                = 8 bytes: the complement of the number
 //   conversation2                             = 8 bytes: the last of a conversation
+//   file2                                     = 8 bytes: the first of a file
+//   job                                       = 1 byte: a record::job_kind
 //   name, webhook, number, epoch, root        = 8 bytes
 //   directory                                 = 16 bytes: a hash of its name and of what it lists
 //   word                                      = 12 bytes: its beginning, filled up with zeros
@@ -118,6 +127,8 @@
 //   slot                                      = 1 byte: index % 256, or the slot of a vault or of words
 //   is-user                                   = 1 byte: 1 if the owner is a user, 0 if it is a conversation
 //   slot2                                     = 2 bytes: count of a user's sessions % 1024
+//
+// rows/row_kinds.hpp names each kind of a shard's rows, and says what becomes of it.
 //
 // Numbers are big-endian and fixed width, so that the order of keys is the
 // order of the conversation. A key starts with its shard, so that a shard is
@@ -330,12 +341,31 @@ key_range purge_notes();
 /// Returns the ranges that may have what a note is about.
 std::vector<key_range> ranges_of_purge_note(std::string_view key);
 
-/// All rows that begin with the id of a conversation, except its own row, its messages, its cases
-/// and its outbox.
-std::vector<key_range> lesser_rows_of(conversation_id conversation);
+/// Who deletes a conversation: a backend deletes a room or a direct chat, or it goes with its
+/// tenant.
+enum class deletion : uint8_t { of_room, of_chat, of_tenant };
 
-/// All rows that begin with the id of a user, except the account and the outbox.
-std::vector<key_range> lesser_rows_of(user_id user);
+/// The rows that a deletion erases without looking at them (row_kinds::on_delete).
+std::vector<key_range> rows_to_delete(conversation_id conversation, deletion which);
+std::vector<key_range> rows_to_delete(user_id user);
+
+/// The same for the closing of an account (row_kinds::on_erase).
+std::vector<key_range> rows_to_erase(user_id user);
+
+key job(user_id owner, uint8_t job_kind, uint64_t number);
+
+/// The subject is the user, conversation or tenant whose erasure must delete the file's bytes. The
+/// row expires some days after `until`.
+key deleted_file(shard_id shard, user_id subject, user_id keeper, day_t until, file_id file);
+key deleted_files_prefix(shard_id shard, user_id subject);
+user_id keeper_of_deleted_file(std::string_view key);
+
+key file_index(user_id user, file_id file);
+key_range file_index(user_id user);
+key involvement(conversation_id conversation, user_id user, seq_t seq);
+key closed_chat(user_id user, conversation_id conversation);
+key_range closed_chats(user_id user);
+key kept_mute(user_id user, conversation_id conversation);
 
 /// The conversation or the user that has a task.
 using timer_owner = std::variant<conversation_id, user_id>;
@@ -459,6 +489,7 @@ key_range followed(conversation_id conversation, user_id user, seq_t before);
 /// The files of users of a shard whose ids begin with this byte: all their rows come
 /// in 256 such parts.
 key_range kept_files(shard_id shard, uint8_t first);
+key_range kept_files(shard_id shard);
 
 key_range log_entries(group_id group, uint64_t from, uint64_t to);
 
@@ -479,6 +510,7 @@ key_range notices(shard_id shard);
 key_range replays(shard_id shard);
 key_range webhook_places(shard_id shard);
 key_range person_events(shard_id shard);
+key_range person_events(user_id user);
 key_range person_events(user_id user, webhook_id webhook);
 key_range dead_letters(shard_id shard);
 

@@ -71,6 +71,12 @@ struct Origin $rule("derive_caller_kind") {
   # The name of the cluster key behind its tickets; 0: there is none.
   rowUpdates @21 :Bool;
   maxBacklog @22 :UInt32;
+  compact @23 :Bool;
+  profiles @24 :Bool;
+  moderator @25 :Bool;
+  viewedRooms @26 :List(Id) $sparse;
+  # Only a viewer token has them.
+  watchingSince @27 :UInt64;
 
   enum Verdict {
     none @0;
@@ -102,9 +108,10 @@ struct ToRoom $variant("what") {
     # A Record.Outbox with a wipe.
     command @9 :Data $as("command") $byHand;
     # An AdminRequest whose request id is the ticket.
-    tenant @10 :TenantNews $as("tenant_news");
+    tenant @10 :JobNews $as("job_news");
     askRest @11 :AskRest $as("ask_rest");
     restingRooms @12 :RestingRooms $as("resting_rooms");
+    watchLease @13 :WatchLease $as("watch_lease");
   }
 }
 
@@ -114,6 +121,24 @@ struct Dispatch {
   version @1 :UInt64 $member("confirms.version");
   user @2 :Id $member("confirms.user");
   what @3 :Requests;
+}
+
+struct WatchLease {
+  thread @0 :UInt64;
+  viewers @1 :UInt32;
+  streams @2 :Bool;
+}
+
+struct WatchNews {
+  conversation @0 :Id;
+  version @1 :UInt64;
+  after @2 :UInt64;
+  upto @3 :UInt64;
+  firstEdited @4 :UInt64;
+  records @5 :Data $sparse;
+  members @6 :Data $sparse;
+  viewers @7 :Data $sparse;
+  recheck @8 :List(Id) $sparse;
 }
 
 struct Subscribe {
@@ -205,6 +230,7 @@ struct UserChecked {
   locked @20 :Bool;
   service @21 :Bool;
   denied @22 :UInt16;
+  inDefaultDirectory @23 :Bool;
 }
 
 struct ToInbox $variant("what") {
@@ -241,9 +267,11 @@ struct ToInbox $variant("what") {
     # Both as in ToRoom.
     missed @22 :Missed $as("missed_messages");
     token @23 :TokenNews $as("token_news");
-    tenant @24 :TenantNews $as("tenant_news");
+    tenant @24 :JobNews $as("job_news");
     restDecided @27 :RestDecided $as("rest_decided");
     notesFound @28 :NotesFound $as("notes_found");
+    profileChange @29 :Id $as("profile_change") $member("user");
+    # For the shard of `to`, which tells its inboxes.
   }
   host @15 :Id $member("");
   # Of checkUser: who would take the user in.
@@ -269,11 +297,11 @@ struct TokenNews {
   what @2 :Record.TokenClaim;
 }
 
-struct TenantNews {
+struct JobNews {
   conversation @0 :Id $member("confirms.conversation");
   version @1 :UInt64 $member("confirms.version");
   user @2 :Id $member("confirms.user");
-  what @3 :Record.TenantOrder;
+  what @3 :Record.JobOrder;
 }
 
 struct PresenceNote $rule("has_known_values") {
@@ -336,6 +364,8 @@ struct Head {
   revisions @8 :UInt64;
   first @9 :UInt64;
   ticket @10 :Int64;
+  sortTime @11 :Int64;
+  threadMentions @12 :List(Id) $sparse;
 }
 
 struct ToCourier {
@@ -375,6 +405,7 @@ struct Parcel $rule("map_unknown_reason") {
   rightsChanged @8 :Bool;
   denied @9 :UInt16;
   # The rights that the user lacks from now on.
+  watched @10 :WatchNews $sparse;
 
   struct Frame {
     request @0 :UInt64;

@@ -24,6 +24,12 @@ struct operator_key {
   operator_role role = operator_role::viewer;
   std::string hash{}; ///< The result of hash_token(). No node stores the key.
   time_us created = 0;
+  time_us expires = 0;   ///< 0: never.
+  time_us last_used = 0; ///< Its first use on the last day with one; 0: never.
+
+  bool has_expired(time_us now) const noexcept {
+    return expires != 0 && expires <= now;
+  }
 
   friend bool operator==(const operator_key&, const operator_key&) = default;
 };
@@ -102,6 +108,14 @@ struct operations {
   time_us restored_from = 0; ///< The time of the cluster backup that the data last came from.
   parley::takeover takeover{};
   std::vector<rollback> unreviewed{}; ///< No operator has decided on the access that they revived.
+  std::vector<rollback> unrepeated{}; ///< The access is revoked, but erasures are still undone.
+
+  /// Returns the rollbacks that wait for either decision.
+  std::vector<rollback> undecided() const {
+    auto result = unrepeated;
+    result.insert(result.end(), unreviewed.begin(), unreviewed.end());
+    return result;
+  }
 
   friend bool operator==(const operations&, const operations&) = default;
 };

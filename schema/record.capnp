@@ -40,6 +40,9 @@ struct Account {
   activeUntil @35 :Int64;
   # The end of the last month in which it counts as active.
   erasure @36 :Erasure $with("erasure.requested");
+  wiping @37 :Bool;
+  # It is closed, and its conversations are being ordered to forget it.
+  deactivated @38 :Bool;
 
   enum Role {
     person @0;
@@ -87,6 +90,8 @@ struct Account {
     created @3 :Int64;
     lastUsed @4 :Int64;
     # To some minutes; 0: never.
+    expires @5 :Int64;
+    # 0: never.
   }
 
   profile @7 :Client.Profile $byHand;
@@ -132,6 +137,9 @@ struct Account {
   earlierTokens @32 :List(Data) $sparse;
   # The hashes of tokens that still log in as the device of renewedToken.
   listIndex @33 :ListIndex $sparse;
+  moderator @39 :Bool;
+  avatarTrusted @40 :Bool $member("profile.avatar_trusted");
+  # A backend has set the avatar.
 
   struct ListLog {
     # Each change of the conversation list gets a version when a request for changes finds it.
@@ -273,6 +281,23 @@ struct Conversation $rule("open_implies_access") {
   # A backend has deleted it, and no message has followed.
   notifiedUpto @60 :UInt64;
   # Later messages have notified only by their mentions.
+  involvedFrom @61 :UInt64;
+  # The index of who wrote or is named covers the records from here on; 0: none.
+  pictureBytes @62 :UInt32;
+  # What the tenant's usage counts of the picture.
+  receipt @63 :Erasure $sparse;
+  # Of its last deletion.
+  sortTime @64 :Int64;
+  sortOrdinal @65 :UInt64;
+  indexedTime @66 :Int64;
+  members @67 :UInt32;
+  indexed @68 :SearchLevel;
+
+  enum SearchLevel {
+    none @0;
+    words @1;
+    prefixes @2;
+  }
 
   struct Disappearing {
     user @0 :Id;
@@ -432,6 +457,13 @@ struct Member $rule("truly_covers_shown") {
   hasNote @29 :Bool;
   threadsRead @30 :UInt64;
   own @31 :Own $sparse;
+  threadMentions @32 :List(ThreadMention) $sparse;
+
+  struct ThreadMention {
+    root @0 :UInt64;
+    seq @1 :UInt64;
+    by @2 :Id;
+  }
 
   struct Own {
     # Changes that concern only this member's row of the list.
@@ -461,6 +493,8 @@ struct Outsider {
   # 0: for ever.
   reason @4 :Text $sparse;
   invitedBy @5 :Id $sparse;
+  bannedBy @6 :Id $sparse;
+  # Who wrote the reason.
 }
 
 struct Links {
@@ -524,6 +558,8 @@ struct Case {
   files @12 :List(File) $lenient;
   secrets @13 :List(Secret) $sparse;
   tenant @14 :Text $sparse;
+  titledBy @15 :Id $sparse;
+  # Who wrote the title.
 
   struct Secret {
     # Opens the sealed record of the evidence that has this seq.
@@ -601,6 +637,10 @@ struct Wipe $rule("forget_only_one_user") {
   # Whom the one user has asked to be a contact. Format 9 did not note it in the conversation.
   titles @9 :Bool;
   # To holders of copies: a title of the conversation was erased; with allWords, the whole room.
+  endsChat @10 :Bool;
+  # Only deletes a direct chat of the one user if no person remains in it.
+  tenant @11 :UInt64;
+  # The tenant_tag() of a user who is deleted with the tenant; 0: it is not known.
 }
 
 struct ClientId {
@@ -636,6 +676,8 @@ struct Revised {
   noPreview @7 :Bool;
   remindAt @8 :Int64;
   reminded @9 :Bool;
+  metered @10 :UInt32;
+  # The bytes of the annotations that the tenant's usage counts.
 
   struct Reaction {
     what @0 :Text;
@@ -656,6 +698,7 @@ struct Revised {
     data @1 :Text;
     seq @2 :UInt64;
     picture @3 :Bool;
+    pictureBytes @4 :UInt32;
   }
 }
 
@@ -675,6 +718,7 @@ struct Follower {
   following @1 :Bool;
   unfollowed @2 :Bool;
   # By choice, so no reply or mention makes the user follow it.
+  all @3 :List(Id) $sparse;
 }
 
 struct Task {
@@ -706,6 +750,8 @@ struct Scheduled {
   seq @5 :UInt64;
   refusal @6 :Text $sparse;
   reason @7 :Text $sparse;
+  metered @8 :UInt32;
+  # The bytes of the message that the tenant's usage counts.
 }
 
 struct Picture {
@@ -738,6 +784,17 @@ struct ListTotals {
   conversations @0 :List(UInt64);
   unread @1 :List(UInt64);
   mutedUnread @2 :List(UInt64);
+  withSortTime @3 :List(UInt64);
+}
+
+struct ContactIndex {
+  # One of the two rows of an index of contacts. They are in a view of the list, whose other rows
+  # are counters, so the first field is that of a Counter.
+  stamp @0 :UInt64;
+  # The two rows are valid only if they have the same.
+  epoch @1 :UInt64;
+  users @2 :Data;
+  # Sorted ids, each as two little-endian words.
 }
 
 struct RecentRevisions {
@@ -783,6 +840,7 @@ struct Mailbox {
   # Before format 13, `guest` was also set for memberships that a backend made.
   tenant @20 :UInt64;
   # In the list of a service without a tenant: the room's tenant (list_layout.hpp); 0: not known.
+  sortTime @21 :Int64;
 
   enum Place {
     chat @0;
@@ -813,6 +871,7 @@ struct Mailbox {
     changed @15 :UInt64;
     scopes @16 :List(UInt64);
     starts @17 :List(Start) $sparse;
+    sortTime @18 :Int64;
   }
 
   struct Start {
@@ -889,6 +948,7 @@ struct PushUser {
     callWords @10 :Text $sparse;
     since @11 :Int64;
     # When it was last set.
+    threadMentions @12 :Bool;
 
     enum Kind {
       token @0;
@@ -954,6 +1014,7 @@ struct Alerted {
   # The seq of the last message whose notification a provider has accepted.
   failure @12 :Text $sparse;
   # Why the last attempt for the message that is shown has failed.
+  threadShare @13 :UInt32;
 
   enum Kind {
     withdrawal @0;
@@ -1012,7 +1073,7 @@ struct IdSecret {
 }
 
 struct Erasure {
-  # A backend's request to erase an account.
+  # The receipt of an erasure, or of the deletion of a conversation or a tenant.
   requested @0 :Int64;
   finished @1 :Int64;
   step @2 :UInt64;
@@ -1023,6 +1084,22 @@ struct Erasure {
   # Where the last purge has left data of the user: 1 in evidence, 2 in events.
   tenant @5 :UInt64;
   # In a receipt, which outlives the account: the tag of its tenant.
+  holders @6 :List(Data) $sparse;
+  # The keys of some of the rows that retain data.
+  after @7 :Data $sparse;
+  # The key of the last deleted file that a purge has got.
+  deletion @8 :Int64;
+  # When the deletion of a conversation or a tenant began.
+}
+
+struct Job {
+  # How far a job has come. It is written in the append of the step that it follows.
+  step @0 :Text;
+  after @1 :Data $sparse;
+  seq @2 :UInt64;
+  done @3 :UInt64;
+  begun @4 :Int64;
+  progressed @5 :Int64;
 }
 
 struct Usage {
@@ -1076,7 +1153,7 @@ struct Outbox {
   # The conversation's value, for the same lists.
   note @18 :PushNote $with("note.due");
   claim @19 :TokenClaim $with("claim.user");
-  order @20 :TenantOrder $with("ordered");
+  order @20 :JobOrder $with("ordered");
   ordered @21 :List(Id) $with("ordered");
   # The users or conversations that get it.
   picture @22 :UInt64;
@@ -1093,6 +1170,7 @@ struct Outbox {
     guest @6 :Bool;
     # Somebody else let the user in, who had not asked for it.
     headstart @7 :Headstart $sparse;
+    sortTime @8 :Int64;
   }
 
   struct Naming {
@@ -1103,6 +1181,8 @@ struct Outbox {
     named @3 :Bool;
     forget @4 :Bool;
     # The conversation is deleted with its tenant, so no row may remember the message.
+    release @5 :Bool;
+    # No message is meant: an erasure ends the file's grace.
   }
 
   struct ContactChange {
@@ -1131,6 +1211,10 @@ struct Tenant {
   maxMessagesPerMinute @11 :UInt32 $member("quotas.messages_per_minute");
   metered @12 :Bool;
   # Its usage has all users and their files, also those of earlier formats.
+  deletionDays @13 :UInt32;
+  # Of the request that has set deleteAt; 0: it is not known.
+  wasSuspended @14 :Bool;
+  # Before its deletion was scheduled.
 
   enum Stage {
     none @0;
@@ -1143,12 +1227,26 @@ struct Tenant {
   }
 }
 
-struct TenantOrder {
-  # An order about a tenant, for an inbox or a conversation.
+struct Audit {
+  # An entry of the audit trail, in the shard of the change that it records.
+  time @0 :Int64;
+  action @1 :Text;
+  actorKind @2 :Text;
+  actor @3 :Text;
+  tenant @4 :Text $sparse;
+  target @5 :Text;
+  detail @6 :Text $sparse;
+  reason @7 :Text $sparse;
+  user @8 :Id $sparse;
+}
+
+struct JobOrder {
+  # An order that begins or continues a job, or is a part of one.
   what @0 :Verb;
   tenant @1 :Text;
   number @2 :UInt64;
   retained @3 :UInt8;
+  holders @4 :List(Data) $sparse;
 
   enum Verb {
     announce @0;
@@ -1164,6 +1262,10 @@ struct TenantOrder {
     eraseAccount @10;
     accountPurged @11;
     buildCatalog @12;
+    eraseConversation @13;
+    conversationPurged @14;
+    tenantPurged @15;
+    expireAudit @16;
   }
 }
 

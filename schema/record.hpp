@@ -23,7 +23,7 @@
 namespace parley::record {
 
 /// Version of keys and records together. A store with a later one is refused.
-inline constexpr uint16_t format_version = 13;
+inline constexpr uint16_t format_version = 14;
 
 /// The first format of a release: every node that can be in a cluster with this one reads it.
 /// Stores of such clusters may be marked with an earlier one, and hold rows of an older form.
@@ -130,6 +130,23 @@ inline constexpr uint16_t format_with_lifecycle = 13;
 /// Nodes that cannot read this one do not fan out push notes, and take a dropped edit for a recall.
 inline constexpr uint16_t format_with_large_rooms = 13;
 
+/// Nodes that cannot read this one lack the feature `erasure`. They do not update the cursors of
+/// jobs, or the indexes of users' files and records.
+inline constexpr uint16_t format_with_jobs = 14;
+
+/// Nodes that cannot read this one have no audit trail, and would let in a deactivated user or an
+/// expired key.
+inline constexpr uint16_t format_with_audit = 14;
+
+/// Nodes that cannot read this one have no watchers, sort times or mentions in threads.
+inline constexpr uint16_t format_with_channels = 14;
+
+/// Nodes that cannot read this one ignore the app's settings, and do not track the search index.
+inline constexpr uint16_t format_with_app_settings = 14;
+
+/// Inboxes announce changed profiles to all shards.
+inline constexpr uint16_t format_with_profile_changes = 14;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -169,12 +186,25 @@ struct api_key {
   parley::scopes scopes = scope::none;
   time_us created = 0;
   time_us last_used = 0; ///< To some minutes; 0: never.
+  time_us expires = 0;   ///< 0: never.
+
+  bool has_expired(time_us now) const noexcept {
+    return expires != 0 && expires <= now;
+  }
 };
 
 /// How a user wants to be shown.
 struct profile {
   std::string display_name{};
   std::string avatar{};
+  bool avatar_trusted = false; ///< A backend has set it.
+
+  void set_avatar(std::string_view x, bool by_backend) {
+    avatar = x;
+    avatar_trusted = by_backend && !x.empty();
+  }
+
+  friend bool operator==(const profile&, const profile&) = default;
 };
 
 struct removal {
@@ -215,19 +245,62 @@ struct list_totals {
   std::vector<uint64_t> conversations{};
   std::vector<uint64_t> unread{};
   std::vector<uint64_t> muted_unread{};
+  std::vector<uint64_t> with_sort_time{}; ///< Conversations whose rest has one.
 };
 
-/// A backend's request to erase an account (core/inbox/erasing/account_erasure.hpp).
+/// A row of core/inbox/people/contact_index.hpp.
+struct contact_index {
+  uint64_t stamp = 0;
+  uint64_t epoch = 0;
+  std::string users{};
+};
+
+/// The receipt of the erasure of an account, or of the deletion of a conversation or a tenant
+/// (core/jobs/purge.hpp).
 struct erasure {
   // The bits of `retained`. DO NOT CHANGE: they are on disk.
   static constexpr uint8_t in_evidence = 1, in_events = 2;
 
-  time_us requested = 0;
+  time_us requested = 0; ///< 0: nobody has asked for the purge.
   time_us finished = 0;
-  uint64_t step = 0;                ///< Rises with each purge that it needs.
-  std::vector<std::string> files{}; ///< The hashes of the files that the next purge deletes.
-  uint8_t retained = 0;             ///< Where the last purge has left data of the user.
-  uint64_t tenant = 0;              ///< In a receipt: the tenant_tag() of the deleted account.
+  uint64_t step = 0;                  ///< Rises with each purge that it needs.
+  std::vector<std::string> files{};   ///< The hashes of the files that the next purge deletes.
+  uint8_t retained = 0;               ///< Where the last purge has left data of the user.
+  uint64_t tenant = 0;                ///< In a receipt: the tenant_tag() of the deleted account.
+  std::vector<std::string> holders{}; ///< The keys of some of the rows that retain data.
+  std::string after{};  ///< The key of the last keys::deleted_file() that a purge has got.
+  time_us deletion = 0; ///< When the deletion of a conversation or a tenant began.
+};
+
+/// DO NOT RENUMBER: it is in the keys of jobs.
+enum class job_kind : uint8_t {
+  delete_conversation,
+  delete_user,
+  delete_tenant,
+  suspend_tenant,
+  close_account,
+  erase,
+  purge,
+  wipe,
+  order_wipes,
+  sum_usage,
+  count_usage,
+  delete_usage,
+  index_shard,
+  index_room,
+  upgrade_room,
+  expire_audit,
+  index_search,
+};
+
+/// How far a job has come (core/jobs/job_runner.hpp).
+struct job {
+  std::string step{};  ///< Its name. A later release may have other steps.
+  std::string after{}; ///< Where the step goes on: a key, ...
+  seq_t seq = 0;       ///< ... or a seq.
+  uint64_t done = 0;   ///< The rows or records that all steps have handled.
+  time_us begun = 0;
+  time_us progressed = 0;
 };
 
 struct account {
@@ -264,6 +337,10 @@ struct account {
   bool metered = false;     ///< The tenant's usage counts it as a user.
   time_us active_until = 0; ///< The end of the last month in which it counts as active.
   record::erasure erasure{};
+  bool wiping = false; ///< It is closed, and its conversations are being ordered to forget it.
+  bool deactivated =
+    false;                ///< Nobody logs in or is notified, and the tenant's usage leaves it out.
+  bool moderator = false; ///< Of the watchable rooms of the tenant.
 };
 
 /// Returns true if a rescue has made the account, to reserve the name of one that was lost.
@@ -372,6 +449,9 @@ struct recent_revisions {
 /// The `orphaned` of a room whose owner left before it was imported. No owner leaves at this seq.
 inline constexpr seq_t orphaned_before_import = 1;
 
+/// What a search can find. Each level includes those before it. DO NOT RENUMBER.
+enum class search_level : uint16_t { none, words, prefixes };
+
 /// There is none but what is between the two, if `created` is 0.
 struct conversation {
   wire::conversation_kind kind = wire::conversation_kind::direct;
@@ -435,6 +515,15 @@ struct conversation {
   uint64_t deletion = 0;   ///< The version of the outbox row of a deletion that is under way.
   bool deleted = false;    ///< A backend has deleted it, and no message has followed.
   seq_t notified_upto = 0; ///< Later messages have notified only by their mentions.
+  seq_t involved_from =
+    0; ///< core/timeline/involvement.hpp covers the records from here on; 0: none.
+  uint32_t picture_bytes = 0; ///< What the tenant's usage counts of `picture`.
+  std::shared_ptr<const record::erasure> receipt{}; ///< Of its last deletion.
+  time_us sort_time = 0;      ///< The time of the last message of the timeline, while ...
+  ordinal_t sort_ordinal = 0; ///< ... this is the ordinal of the last record.
+  time_us indexed_time = 0;   ///< The time under which queries find the room; 0: `active`.
+  uint32_t members = 0;       ///< Current only while the room is open; 0: not known.
+  search_level indexed = search_level::none; ///< All messages are indexed at least so.
 
   /// Returns the seconds after which new messages of this user disappear, or 0.
   uint32_t disappearing_for(user_id user) const noexcept {
@@ -503,6 +592,13 @@ struct own_changes {
   recent_revisions hidden{};
 };
 
+/// An unread thread-only reply that mentions a member.
+struct thread_mention {
+  seq_t root = 0;
+  seq_t seq = 0;
+  user_id by;
+};
+
 struct member {
   std::string name;
   bool owner = false;
@@ -534,6 +630,7 @@ struct member {
   bool has_note = false;
   seq_t threads_read = 0; ///< The member has read all threads up to here.
   std::shared_ptr<const own_changes> own{};
+  std::vector<thread_mention> thread_mentions{};
 
   /// Null unless this member has blocked that one.
   const blocked_member* block_of(user_id other) const noexcept {
@@ -556,6 +653,7 @@ struct outsider {
   time_us until = 0; ///< 0: for ever.
   std::string reason{};
   user_id invited_by{};
+  user_id banned_by{}; ///< Who wrote `reason`; nobody: not known.
 
   /// The list in which the user stands; that of members if it is over.
   wire::member_list list(time_us now) const noexcept {
@@ -638,6 +736,7 @@ struct report_case {
   std::vector<file> files{};
   std::vector<message_secret> secrets{}; ///< Of sealed records of the evidence.
   std::string tenant{};
+  user_id titled_by{}; ///< Who wrote `title`; nobody: not known.
 };
 
 /// Copies of messages, in the order of the conversation.
@@ -671,6 +770,9 @@ struct wipe {
   bool all_words = false; ///< Also the title and the greetings that `users` wrote since then.
   user_id addressee{};    ///< Whom the one user has asked to be a contact.
   bool titles = false;    ///< To holders of copies: a title of the conversation was erased.
+  bool ends_chat =
+    false;             ///< Only deletes a direct chat of the one user if no person remains in it.
+  uint64_t tenant = 0; ///< The tenant_tag() of a user who is deleted with the tenant, if known.
 };
 
 struct client_id {
@@ -690,6 +792,7 @@ struct annotation {
   std::string data;
   seq_t seq = 0; ///< The event that told of it.
   bool picture = false;
+  uint32_t picture_bytes = 0; ///< 0: not known.
 };
 
 struct tally {
@@ -714,6 +817,7 @@ struct scheduled {
   seq_t seq = 0;
   std::string refusal{};
   std::string reason{};
+  uint32_t metered = 0; ///< The bytes of `message` that the tenant's usage counts.
 };
 
 /// What has become of a message.
@@ -730,9 +834,9 @@ struct revised {
     }
   };
 
-  std::vector<seq_t> edits; ///< Oldest first.
+  std::vector<seq_t> edits{}; ///< Oldest first.
   seq_t recalled = 0;
-  std::vector<reaction> reactions;
+  std::vector<reaction> reactions{};
   uint32_t replies = 0; ///< In its thread, which outlives a recall.
   seq_t last_reply = 0;
   std::vector<annotation> annotations{};
@@ -740,6 +844,7 @@ struct revised {
   bool no_preview = false; ///< The link preview was removed, so the node adds none.
   time_us remind_at = 0;   ///< The time of its reminder; 0: it has none.
   bool reminded = false;
+  uint32_t metered = 0; ///< The bytes of the annotations that the tenant's usage counts.
 
   /// Returns true if the message is as it was stored.
   bool empty() const noexcept {
@@ -752,7 +857,8 @@ struct revised {
 struct follower {
   seq_t read = 0; ///< The user has read the replies up to here.
   bool following = false;
-  bool unfollowed = false; ///< By choice, so no reply or mention makes the user follow it.
+  bool unfollowed = false;    ///< By choice, so no reply or mention makes the user follow it.
+  std::vector<user_id> all{}; ///< Only in the row of nobody: the followers, sorted.
 
   friend bool operator==(const follower&, const follower&) = default;
 };
@@ -814,6 +920,7 @@ struct rest {
   uint64_t changed = 0;
   std::vector<uint64_t> scopes{};
   std::vector<start> starts{};
+  time_us sort_time = 0; ///< 0: the same as `active`.
 };
 
 /// A cursor before this version of the list has seen at least this many revisions.
@@ -857,6 +964,7 @@ struct mailbox {
   bool large = false;           ///< The room has refused a rest.
   bool added_by_person = false; ///< Before format 13, backends' memberships had `guest`, too.
   uint64_t tenant = 0;          ///< Only in the list of a service without a tenant; 0: not known.
+  time_us sort_time = 0;        ///< Of a room that the user has left; 0: `since`.
 
   /// Whether nobody is to be bothered with what is written in it.
   bool is_muted(time_us now) const noexcept {
@@ -885,6 +993,7 @@ struct membership {
   std::vector<stay> earlier;
   bool guest = false; ///< Was let in by others without having asked.
   record::headstart headstart{};
+  time_us sort_time = 0; ///< As in `mailbox`.
 };
 
 /// A file that a user has put or keeps.
@@ -929,7 +1038,8 @@ struct named_file {
   seq_t seq = 0;
   file_ref file;
   bool named = false;
-  bool forget = false; ///< The conversation is deleted with its tenant: no row may remember it.
+  bool forget = false;  ///< The conversation is deleted with its tenant: no row may remember it.
+  bool release = false; ///< No message is meant: an erasure ends the file's grace.
 };
 
 /// What is between a user and somebody else.
@@ -1006,10 +1116,28 @@ struct tenant {
   time_us delete_at = 0; ///< When a suspended tenant's deletion begins; 0: never.
   wire::quotas quotas{};
   bool metered = false; ///< Its usage has all users and their files, also those of earlier formats.
+  uint32_t deletion_days = 0; ///< Of the request that has set `delete_at`; 0: it is not known.
+  bool was_suspended = false; ///< Before its deletion was scheduled.
 };
 
-/// Most orders are about a tenant, but not all.
-struct tenant_order {
+/// An entry of the audit trail (rows/audit_rows.hpp). The texts are as in wire::audit_record.
+struct audit {
+  time_us time = 0;
+  std::string action{};
+  std::string actor_kind{};
+  std::string actor{};
+  std::string tenant{};
+  std::string target{};
+  std::string detail{};
+  std::string reason{}; ///< Given by an operator. Backends do not see it.
+
+  /// The account that is the target. A person's name is not stored, so that an erasure leaves none:
+  /// `target` is empty then, and so is `actor` if that is the same person.
+  user_id user{};
+};
+
+/// An order that begins or continues a job, or is a part of one.
+struct job_order {
   enum class verb : uint16_t {
     announce,            ///< To the tenant's inbox: something was made in the tenant.
     go_on,               ///< To the tenant's inbox: its job is not done.
@@ -1019,17 +1147,22 @@ struct tenant_order {
     forget_conversation, ///< From a conversation that ends, to a member whose list stays.
     forget_chat,         ///< The same from a direct chat, which may go on behind `number`.
     delete_conversation, ///< From a conversation to itself: its deletion is not done.
-    fold_usage,          ///< From a shard to its inbox of nobody: a period has ended.
+    fold_usage,          ///< From a shard to its keeper: a period has ended.
     end_usage,           ///< To the inboxes of nobody: they delete the tenant's usage.
     erase_account,       ///< From an inbox to itself: its erasure is not done.
     account_purged,      ///< From a node to that inbox: the purge of step `number` is done.
-    build_catalog,       ///< From a shard to its inbox of nobody: the catalog is incomplete.
+    build_catalog,       ///< From a shard to its keeper: the catalog is incomplete.
+    erase_conversation,  ///< From a conversation to itself: its erasure is not done.
+    conversation_purged, ///< As `account_purged`, to a conversation ...
+    tenant_purged,       ///< ... and to a tenant.
+    expire_audit, ///< From a shard to its keeper: audit records before the time `number` are due.
   };
 
   verb what = verb::announce;
   std::string tenant{};
   uint64_t number = 0;
   uint8_t retained = 0; ///< Of `account_purged`: as in `erasure`.
+  std::vector<std::string> holders{};
 };
 
 /// A word list, with an entry in each line.
@@ -1038,10 +1171,10 @@ struct words {
 };
 
 struct outbox {
-  conversation_id conversation;
+  conversation_id conversation{};
   uint64_t version = 0;
   wire::conversation_kind kind = wire::conversation_kind::direct;
-  std::vector<membership> members;
+  std::vector<membership> members{};
   user_id keeper{}; ///< Whose files these are; no members then.
   std::vector<named_file> namings{};
 
@@ -1059,7 +1192,7 @@ struct outbox {
   bool sealed = false;             ///< For the same lists.
   push_note note{};
   token_claim claim{};
-  tenant_order order{};
+  job_order order{};
   std::vector<user_id> ordered{}; ///< The users or conversations that get `order`.
   seq_t picture = 0;              ///< The room's picture, for the lists of `members`.
   seq_t as_of = 0; ///< The seq at which `members` stood so, unless `version` is that seq.
@@ -1118,12 +1251,15 @@ frame encode(const scheduled& x);
 frame encode(const mailbox& x);
 frame encode(const list_totals& x);
 frame encode(const contact& x);
+frame encode(const contact_index& x);
 frame encode(const cursor& x);
 frame encode(const online_session& x);
 frame encode(const kept_file& x);
 frame encode(const naming& x);
 frame encode(const file_usage& x);
 frame encode(const erasure& x);
+frame encode(const job& x);
+frame encode(const audit& x);
 frame encode(const usage& x);
 frame encode(const id_secret& x);
 frame encode(const tenant& x);

@@ -59,14 +59,16 @@ struct review_finding {
     webhook,
     suspended_tenant,
     cancelled_deletion,
+    erased_account,
   };
 
   kind what = kind::api_key;
   std::string user{};
   std::string name{};
   std::string hash{};       ///< Of the secret that works again.
-  std::string later_hash{}; ///< Of the password that replaced it.
-  time_us until = 0;        ///< The end of a lock.
+  std::string later_hash{}; ///< Of the password that replaced it. Of an erasure: the file's
+                            ///< SHA-256, or the encoded order.
+  time_us until = 0;        ///< The end of a lock, or since when a user's words were erased.
   uint16_t lost_scopes = 0; ///< Of a narrowed key.
   std::string shown_user{}; ///< If `user` is a derived name: the id, as operators write it.
 

@@ -148,6 +148,7 @@ struct room_type {
   bool hide_member_events = false;
   bool threads_apart = false;
   bool push_every_message = false;
+  std::string watcher_role{}; ///< One of `roles`; empty: its rooms cannot be watched.
 
   friend bool operator==(const room_type&, const room_type&) = default;
 };

@@ -21,13 +21,14 @@ inline constexpr scopes read = 32;      ///< To read and search all conversation
 inline constexpr scopes import = 64;    ///< To bring conversations from another system.
 inline constexpr scopes moderate = 128; ///< To read and decide reports, and to set word lists.
 inline constexpr scopes configure = 256; ///< To set tenants, room types and profiles of rights.
+inline constexpr scopes audit = 512;     ///< To read the audit trail.
 
 inline constexpr scopes none = 0;
 inline constexpr scopes all = UINT16_MAX; ///< Who came without a key.
 
 /// By bit, as operators call them.
-inline constexpr std::array<std::string_view, 9> names{
-  "send", "rooms", "users", "act", "webhooks", "read", "import", "moderate", "configure"};
+inline constexpr std::array<std::string_view, 10> names{
+  "send", "rooms", "users", "act", "webhooks", "read", "import", "moderate", "configure", "audit"};
 
 /// Returns the names of the scopes, with a blank between two.
 inline std::string in_words(scopes x) {

@@ -22,14 +22,24 @@ inline user_id tenant_owner(std::string_view tenant) {
   return user_of("tenant/" + std::string{tenant});
 }
 
+/// Returns the tenant_tag() of the tenant with this tenant_owner(). DO NOT CHANGE.
+inline uint64_t tenant_tag_of(user_id owner) noexcept {
+  return owner.low | 1;
+}
+
 /// Returns the number that stands for a tenant in the rows of files, or 0 for none. DO NOT CHANGE.
 inline uint64_t tenant_tag(std::string_view tenant) {
-  return tenant.empty() ? 0 : tenant_owner(tenant).low | 1;
+  return tenant.empty() ? 0 : tenant_tag_of(tenant_owner(tenant));
 }
 
 /// Returns the inbox that owns the word lists of a room type. DO NOT CHANGE.
 inline user_id type_owner(std::string_view type) {
   return user_of("type/" + std::string{type});
+}
+
+/// Returns the keeper that owns the word lists of the whole app. DO NOT CHANGE.
+inline user_id app_words_owner() noexcept {
+  return nobody_in({0});
 }
 
 /// Returns the conversation that has a tenant's reports of a user, and nothing else.

@@ -24,6 +24,17 @@ struct Webhooks {
   pushDelayMs @5 :UInt32 = 3000 $member("push.delay_ms");
   operations @6 :Operations $sparse;
   rights @7 :Rights $with("rights.version");
+  app @8 :App $sparse;
+}
+
+struct App {
+  # The settings of the whole app. schema/app_settings.hpp explains the fields.
+  registration @0 :Client.Registration;
+  directory @1 :Text $sparse;
+  roomType @2 :Text $sparse;
+  presence @3 :Client.Visibility;
+  search @4 :Bool;
+  wordLists @5 :UInt8;
 }
 
 struct Rights {
@@ -38,6 +49,7 @@ struct Rights {
     hideMemberEvents @2 :Bool;
     threadsApart @3 :Bool;
     pushEveryMessage @4 :Bool;
+    watcherRole @5 :Text $sparse;
   }
 
   struct Role {
@@ -64,6 +76,7 @@ struct Operations {
   restoredFrom @6 :Int64;
   takeover @7 :Takeover $sparse;
   unreviewed @8 :List(Rollback) $sparse;
+  unrepeated @9 :List(Rollback) $sparse;
 
   struct Rollback {
     moment @0 :Int64;
@@ -91,6 +104,8 @@ struct OperatorKey {
   role @1 :Role;
   hash @2 :Data $sparse;
   created @3 :Int64;
+  expires @4 :Int64;
+  lastUsed @5 :Int64;
 
   enum Role {
     viewer @0;

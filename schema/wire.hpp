@@ -408,6 +408,8 @@ struct conversation {
   std::vector<seq_t> revised_seqs{};
   seq_t kept_from = 0;
   bool skipped = false;
+  time_us sort_time = 0;
+  uint32_t thread_mentions = 0;
 };
 
 struct error {
@@ -466,6 +468,8 @@ struct login {
   std::string_view tenant{};             ///< The tenant in which a service of no tenant works.
   bool row_updates = false;
   uint32_t max_backlog = 0;
+  bool compact = false;
+  bool profiles = false;
 };
 
 /// For requests only.
@@ -555,6 +559,7 @@ struct confirm_notices {
 
 struct read {
   cursor to;
+  bool compact = false; ///< The answer is `counts`.
 };
 
 enum class conversation_list : uint16_t { all, shown, hidden };
@@ -576,6 +581,8 @@ struct list_conversations {
   std::string_view title{};             ///< Only conversations whose title has these words.
   bool current = false;                 ///< Without rooms that the user has left.
   bool previews = false;
+  bool compact = false;      ///< Previews in the place of the last records.
+  bool by_sort_time = false; ///< `active` above is then a sort time, too.
 
   /// Returns one of the tags that the rooms must have, or an empty text.
   std::string_view first_tag() const noexcept {
@@ -602,6 +609,8 @@ struct change_conversation {
   notify_level notify = notify_level::all;
 };
 
+enum class skipped_events : uint16_t { none, hidden, members, events };
+
 struct read_history {
   conversation_id conversation;
   seq_t from = 0;
@@ -615,6 +624,7 @@ struct read_history {
   seq_t thread = 0;    ///< Only the replies in the thread of this message.
   bool pinned = false; ///< Only pinned messages.
   bool folded = false;
+  skipped_events skip = skipped_events::none;
 };
 
 struct create_room {
@@ -672,6 +682,7 @@ struct list_members {
   uint32_t limit = 0;
   member_list which = member_list::members;
   extras with{};
+  std::string_view prefix{};
 };
 
 /// Who has read a message.
@@ -718,6 +729,7 @@ struct change_room {
   std::vector<std::string_view> tags{};
   bool sealable = false;
   bool members_mention_all = false;
+  bool if_changed = false;
 };
 
 enum class member_change : uint16_t { ban, unban, role, mute, approve, refuse, data, app_role };
@@ -1015,6 +1027,7 @@ struct user_changes {
   bool confined = false;
   bool directory = false;
   bool rights = false;
+  bool moderator = false;
 };
 
 struct put_user {
@@ -1028,6 +1041,8 @@ struct put_user {
   std::string_view data{};   ///< A merge patch.
   time_us locked_until = 0;  ///< The end of an operator's lock that is imported.
   std::string_view rights{}; ///< The name of a profile of rights.
+  bool moderator = false;
+  bool avatar_from_user = false;
 };
 
 struct issue_token {
@@ -1323,6 +1338,7 @@ struct set_push {
   bool hide_text = false;
   bool data_only = false;
   push_words words{};
+  bool thread_mentions = false;
 };
 
 struct ask_push {};
@@ -1372,6 +1388,9 @@ struct room_type {
   bool hide_member_events = false;
   bool threads_apart = false;
   bool push_every_message = false;
+  std::string_view watcher_role{};
+  std::string_view preset{};
+  std::vector<std::string_view> without{}; ///< The fields of the preset that are turned off.
 };
 
 struct delete_room_type {
@@ -1412,6 +1431,11 @@ struct set_roster {
 enum class word_action : uint16_t { refuse, mask, flag };
 
 inline constexpr uint8_t word_actions = 3;
+
+/// An entry of a word list with one of these is a row of a table, several entries, or has a
+/// comment.
+inline constexpr auto column_separators =
+  std::to_array<std::string_view>({",", ";", "\t", "|", " #", "\uff0c", "\u3001"});
 
 struct ask_words {
   word_action action = word_action::refuse;
@@ -1554,6 +1578,45 @@ struct erase_account {
 
 struct get_erasure : erase_account {};
 
+struct get_user_deletion : erase_account {};
+
+struct erase_conversation : delete_conversation {};
+
+struct get_conversation_deletion {
+  conversation_id conversation;
+};
+
+struct erase_tenant : get_tenant {};
+
+struct get_tenant_deletion : get_tenant {};
+
+struct delete_case {
+  conversation_id conversation;
+  seq_t seq = 0;
+};
+
+struct schedule_tenant_deletion {
+  std::string_view tenant;
+  uint32_t after_days = 0;
+};
+
+struct cancel_tenant_deletion : get_tenant {};
+
+struct deactivate_user {
+  std::string_view name;
+};
+
+struct reactivate_user : deactivate_user {};
+
+struct list_audit_records {
+  std::string_view tenant{}; ///< Empty: that of the request, or else all.
+  time_us since = 0;
+  time_us until = 0; ///< 0: there is no end.
+  std::string_view page{};
+  uint32_t limit = 0;
+  std::string_view user{};
+};
+
 struct get_usage {
   std::string_view tenant;
   std::string_view month{}; ///< YYYY-MM; empty: the current one.
@@ -1569,6 +1632,51 @@ struct quotas {
 struct put_quotas {
   std::string_view tenant;
   wire::quotas quotas{};
+};
+
+struct watch {
+  conversation_id conversation;
+};
+
+struct unwatch : watch {};
+
+struct browse_rooms {
+  std::string_view directory{};
+  std::string_view page{};
+  uint32_t limit = 0;
+};
+
+struct issue_viewer_token {
+  std::vector<conversation_id> rooms;
+  uint32_t seconds = 0; ///< 0: limits::short_token_for.
+};
+
+struct clear_live {
+  conversation_id room;
+  std::vector<std::string_view> members;
+  time_us time = 0; ///< Of one message; 0: all.
+};
+
+enum class registration : uint16_t { open, closed };
+
+/// As a request it replaces the settings.
+struct app_settings {
+  wire::registration registration = wire::registration::open;
+  std::string_view directory{};
+  std::string_view room_type{};
+  visibility presence = visibility::contacts;
+  bool search = false;
+};
+
+struct ask_settings {};
+
+struct ask_app_words {
+  word_action action = word_action::refuse;
+};
+
+struct put_app_words {
+  word_action action = word_action::refuse;
+  std::string_view lines{};
 };
 
 using client_body = one_of<std::variant<
@@ -1588,7 +1696,10 @@ using client_body = one_of<std::variant<
   set_roster, put_words, ask_words, find_cases, get_case, judge_case, annotate, vote, end_poll,
   send_signal, schedule, unschedule, list_scheduled, remind, list_files, search_all, unread_threads,
   read_all, query_rooms, ask_delivery, delete_conversation, export_user, erase_account, get_erasure,
-  get_usage, put_quotas>>;
+  get_usage, put_quotas, get_user_deletion, erase_conversation, get_conversation_deletion,
+  erase_tenant, get_tenant_deletion, delete_case, schedule_tenant_deletion, cancel_tenant_deletion,
+  deactivate_user, reactivate_user, list_audit_records, watch, unwatch, browse_rooms,
+  issue_viewer_token, clear_live, app_settings, ask_settings, put_app_words, ask_app_words>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -1706,6 +1817,20 @@ inline constexpr std::string_view feature_exact_list = "exact_list";
 /// Deleting conversations, exporting and erasing users, and the usage and quotas of tenants.
 inline constexpr std::string_view feature_lifecycle = "lifecycle";
 
+/// Read marks and rows in fewer bytes, and profiles that follow messages. It needs no disk format:
+/// a leader of release 0.5.0 ignores its fields, and gives the long answers.
+inline constexpr std::string_view feature_compact = "compact";
+
+/// Receipts of deletions, erasing conversations and tenants, and deleting cases.
+inline constexpr std::string_view feature_erasure = "erasure";
+
+/// The audit trail, deactivated users, and the requests that schedule a tenant's deletion.
+inline constexpr std::string_view feature_audit = "audit";
+inline constexpr std::string_view feature_channels = "channels";
+
+/// App-wide settings and word lists, presets of room types, and room keys for users.
+inline constexpr std::string_view feature_settings = "settings";
+
 struct session {
   user_id user;
   device_id device;
@@ -1731,6 +1856,8 @@ struct account {
   bool locked_by_app = false;
   std::string_view tenant{};
   std::string_view rights{};
+  bool deactivated = false;
+  bool moderator = false;
 };
 
 /// An account, as the backend that manages it sees it.
@@ -1748,6 +1875,8 @@ struct app_user {
   time_us locked_until = 0; ///< By an operator or a moderator.
   bool locked_by_app = false;
   uint64_t max_users = 0; ///< The quota of the tenant.
+  bool deactivated = false;
+  bool moderator = false;
 };
 
 /// One of the two is set.
@@ -1785,6 +1914,10 @@ struct room {
   time_us active = 0;
   bool threads_apart = false;
   std::vector<std::string_view> limited{};
+  uint32_t members = 0;
+  bool watchable = false;
+  uint32_t viewers = 0;
+  time_us sort_time = 0;
 };
 
 struct rooms_page {
@@ -1823,11 +1956,13 @@ struct user_profile {
   std::string_view id{}; ///< The app's. Only services get it.
   std::string_view data{};
   std::vector<std::string_view> can{}; ///< Only in one's own.
+  bool avatar_trusted = false;
 };
 
 struct profiles {
   std::vector<user_profile> people;
-  bool incomplete = false; ///< A search may have further hits.
+  bool incomplete = false;       ///< A search may have further hits.
+  std::vector<user_id> closed{}; ///< Only in a push.
 };
 
 struct found {
@@ -1890,6 +2025,8 @@ struct conversations_page {
   bool more_changes = false;
   bool too_old = false;
   bool partial = false;
+  uint32_t thread_mentions = 0;
+  bool by_sort_time = false;
 };
 
 struct history_page {
@@ -2389,11 +2526,46 @@ struct user_export {
 
 enum class erasure_state : uint16_t { pending, erased, retained };
 
+struct case_name {
+  conversation_id conversation;
+  seq_t seq = 0;
+};
+
 struct erasure {
   erasure_state state = erasure_state::pending;
   time_us requested = 0;
   time_us finished = 0;
   std::vector<std::string_view> retained_by{};
+  std::vector<case_name> cases{};
+};
+
+enum class deletion_state : uint16_t { deleting, deleted, erasing, retained, erased, scheduled };
+
+struct deletion {
+  deletion_state state = deletion_state::deleting;
+  time_us requested = 0;
+  time_us finished = 0;
+  std::string_view waits_for{};
+  std::vector<std::string_view> retained_by{};
+  std::vector<case_name> cases{};
+  time_us delete_at = 0;
+};
+
+struct audit_record {
+  std::string_view id;
+  time_us time = 0;
+  std::string_view action{};
+  std::string_view actor_kind{};
+  std::string_view actor{};
+  std::string_view tenant{};
+  std::string_view target{};
+  std::string_view detail{};
+  std::string_view app_id{};
+};
+
+struct audit_page {
+  std::vector<audit_record> records;
+  std::string_view next{};
 };
 
 struct usage_figures {
@@ -2417,6 +2589,63 @@ struct usage {
   bool counting = false;
 };
 
+/// The part of a `conversation` that changes when the user reads.
+struct counts {
+  conversation_id conversation;
+  seq_t head = 0;
+  seq_t read = 0;
+  uint64_t unread = 0;
+  uint32_t mentions = 0;
+  seq_t unread_from = 0;
+};
+
+struct watching {
+  conversation_id conversation;
+  seq_t head = 0;
+  seq_t first = 0;
+  bool member = false;
+  uint32_t viewers = 0;
+  uint32_t members = 0;
+  std::vector<std::string_view> can{};
+  uint64_t version = 0; ///< As in watch_news.
+};
+
+struct watched {
+  conversation_id conversation;
+  std::vector<std::string_view> records{};
+  std::vector<user_profile> people{};
+};
+
+struct watch_gap {
+  conversation_id conversation;
+  seq_t from = 0;
+  seq_t to = 0;
+};
+
+struct watch_ended {
+  conversation_id conversation;
+  wire::error error;
+};
+
+struct viewers {
+  conversation_id conversation;
+  uint32_t count = 0;
+};
+
+struct member_changes {
+  conversation_id conversation;
+  std::vector<member> members{};
+  std::vector<user_id> left{};
+  uint32_t total = 0;
+};
+
+struct live_cleared {
+  conversation_id conversation;
+  user_id user;
+  time_us since = 0;
+  time_us until = 0;
+};
+
 using server_body = one_of<std::variant<
   unknown, message, sent, done, error, welcome, session, conversations_page, history_page, change,
   members_page, conversation, receipt, closing, ping, pong, versions_page, hidden, typing,
@@ -2427,7 +2656,8 @@ using server_body = one_of<std::variant<
   imported, exported, feed_batches, keys_page, key_log_page, reactions_page, threads_page, thread,
   push_state, vault, tenant, tenants_page, rights, listed_words, cases_page, report_case,
   can_change, tally, signal, scheduled, scheduled_page, found_all, unread_threads_page,
-  active_rooms, delivery_report, user_export, erasure, usage>>;
+  active_rooms, delivery_report, user_export, erasure, usage, counts, deletion, audit_page,
+  watching, watched, watch_gap, watch_ended, viewers, member_changes, live_cleared, app_settings>>;
 
 struct server_frame {
   uint64_t request = 0;

@@ -3,6 +3,8 @@ name: Check
 
 on:
   pull_request:
+  push:
+    branches: [main]
   workflow_dispatch:
 
 permissions:
@@ -24,6 +26,10 @@ jobs:
         with:
           fetch-depth: 0 # The static checks compare with the last release.
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2 # For Python, Node.js, Java, Dart and actionlint.
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: .ci/run
         env:
           LANG: C.UTF-8

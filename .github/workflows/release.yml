@@ -26,6 +26,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2 # For the system with an old glibc.
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
       - run: packaging/release.sh
         env:
           # The runner's user owns the checkout, and the container runs as root.

@@ -13,6 +13,7 @@ void admin_listener_state::accept(const caf::io::new_connection_msg& x) {
     self->close(x.handle);
     return;
   }
+  ++endpoint->connections; // The session starts later, and subtracts itself when it ends.
   fork_admin_session(self, x.handle, endpoint);
 }
 

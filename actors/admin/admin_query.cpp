@@ -1,7 +1,6 @@
 #include "actors/admin/admin_query.hpp"
 
 #include "actors/actor_info.hpp"
-#include "actors/audit.hpp"
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
@@ -113,6 +112,7 @@ void admin_query_state::begin(const admin_question& x, asking_actor from,
   question_ = std::move(asked.body);
   order_ = admin::word_of(question_);
   audited_ = order_.empty() ? admin::look_of(question_) : order_;
+  note_use_of_key();
   if (auto why = admin::why_not(by_.key, question_); !why.empty())
     return refuse(ec::forbidden, why);
   question_.visit([this](const auto& x) { ask(x); });
@@ -275,7 +275,7 @@ void admin_query_state::command(user_id id) {
     return;
   if (is_any<inspect_state>(what))
     ask_for_wait(shard_of(id), {.user = id});
-  send_to_inbox(id, what);
+  send_to_inbox(id, what, record_with_change());
 }
 
 wait_diagnosis admin_query_state::diagnosis() const {
@@ -300,9 +300,9 @@ uint64_t admin_query_state::next_ticket() {
   return tickets_.emplace_back(dir_->queries.wait(admin_query_actor{self}, dir_->self));
 }
 
-void admin_query_state::send_to_inbox(user_id id, command_body what) {
+void admin_query_state::send_to_inbox(user_id id, command_body what, audit_ptr audit) {
   inbox_mails mail;
-  mail.items.push_back({id, parley::command{next_ticket(), std::move(what)}});
+  mail.items.push_back({id, parley::command{next_ticket(), std::move(what), std::move(audit)}});
   self->send(dir_->shard(shard_of(id)), std::move(mail));
 }
 
@@ -314,7 +314,7 @@ void admin_query_state::command(conversation_id x) {
   if (is_any<inspect_state>(what))
     ask_for_wait(shard_of(x), {.room = x});
   room_mails mail;
-  mail.items.push_back({x, parley::command{next_ticket(), std::move(what)}});
+  mail.items.push_back({x, parley::command{next_ticket(), std::move(what), record_with_change()}});
   self->send(dir_->shard(shard_of(x)), std::move(mail));
 }
 
@@ -354,7 +354,7 @@ void admin_query_state::command(admin::every_shard) {
     return command_webhooks(given);
   if (is_of_settings(given.what))
     return command_settings(given);
-  send_to_every_shard(given.what);
+  send_to_every_shard(given.what, record_with_change());
 }
 
 void admin_query_state::command(node_id x) {
@@ -367,6 +367,11 @@ void admin_query_state::command(node_id x) {
 }
 
 void admin_query_state::add(outcome& x) {
+  if (!reply_.empty()) {
+    if (x.ticket == tickets_.back())
+      send_reply();
+    return;
+  }
   if (x.code != ec::none)
     refusal_ = x.code;
   found_.insert(found_.end(), std::move_iterator{x.facts.begin()},
@@ -515,6 +520,8 @@ void admin_query_state::wait(std::chrono::milliseconds time) {
 void admin_query_state::time_is_up(const overdue& x) {
   if (x.number != waits_)
     return;
+  if (!reply_.empty())
+    return send_reply();
   if (cases_)
     return show_cases({});
   if (asks_nodes_)
@@ -550,38 +557,27 @@ void admin_query_state::time_is_up(const overdue& x) {
   refuse(ec::retry, "it did not answer in time");
 }
 
-void admin_query_state::audit_order(std::string_view outcome) const {
-  if (audited_.empty())
+void admin_query_state::answer(admin::reply_body body) {
+  if (!reply_.empty())
     return;
-  std::string whom = "node";
-  auto given = std::get_if<admin::give_command>(&question_);
-  if (given != nullptr)
-    whom = admin::in_words(given->to);
-  else if (auto way = std::get_if<admin::ask_way>(&question_))
-    whom = admin::in_words(way->conversation);
-  else if (auto followed = std::get_if<admin::follow>(&question_))
-    whom = std::visit([](const auto& x) { return admin::in_words(x); }, followed->rule.whom);
-  else if (auto backup = std::get_if<admin::make_backup>(&question_))
-    whom = "to " + std::string{backup->directory};
-  else if (auto job = std::get_if<admin::cluster_backup>(&question_))
-    whom = job->plan.target.empty() ? "schedule" : "to " + job->plan.target;
-  else if (auto level = std::get_if<admin::change_log>(&question_))
-    whom = "level " + level->level;
-  auto reason = given == nullptr || given->reason.empty()
-                  ? std::string{"-"}
-                  : given->reason.substr(0, limits::order_reason_bytes);
-  audit("event=admin-{} from={} about={} outcome={} key={} ids={} case={} reason={}", audited_,
-        by_.address, whom, outcome, by_.name.empty() ? admin::word_of(by_.key) : by_.name,
-        admin::ids_of(question_), admin::case_of(question_), reason);
+  auto error = std::get_if<admin::error>(&body);
+  auto tenant = audited_tenant(body);
+  audit_order(error == nullptr ? "done" : error->text, tenant);
+  forget_tickets();
+  auto is_done = error == nullptr;
+  reply_ = admin::encode(admin::reply{ticket_ != 0 ? ticket_ : number_, std::move(body)});
+  if (!is_done || !store_record_afterwards(std::move(tenant)))
+    send_reply();
 }
 
-void admin_query_state::answer(admin::reply_body body) {
-  auto error = std::get_if<admin::error>(&body);
-  audit_order(error == nullptr ? "done" : error->text);
-  for (auto ticket : tickets_)
+void admin_query_state::forget_tickets() {
+  for (auto ticket : std::exchange(tickets_, {}))
     (void)dir_->queries.take(ticket);
-  auto reply = admin::encode(admin::reply{ticket_ != 0 ? ticket_ : number_, std::move(body)});
-  auto send = [dir = dir_, ticket = ticket_, to = from_, reply] {
+}
+
+void admin_query_state::send_reply() {
+  forget_tickets();
+  auto send = [dir = dir_, ticket = ticket_, to = from_, reply = reply_] {
     ticket != 0 ? answer_node(*dir, ticket, reply) : caf::anon_send(to, reply);
   };
   if (!audited_.empty() && std::holds_alternative<admin::give_command>(question_))

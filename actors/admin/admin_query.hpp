@@ -3,6 +3,7 @@
 #include "actors/admin/wait_diagnosis.hpp"
 #include "actors/admin_endpoint.hpp"
 #include "actors/core/timeline/actor_names.hpp"
+#include "actors/core/timeline/audit_page.hpp"
 #include "actors/core/timeline/listed_rows.hpp"
 #include "schema/admin.hpp"
 
@@ -47,6 +48,8 @@ struct admin_query_state {
   admin_query_actor::pointer self;
 
 private:
+  using audit_ptr = std::shared_ptr<const record::audit>;
+
   void ask(const admin::unknown&);
   void ask(const admin::hello&);
   void ask(const admin::ask_status&);
@@ -69,6 +72,7 @@ private:
   void ask(const admin::ask_steps& x);
   void ask(const admin::list_entries& x);
   void ask(const admin::ask_log& x);
+  void ask(const admin::ask_audit& x);
   void ask(const admin::ask_operators&);
   void ask(const admin::ask_backups&);
   void ask(const admin::open_dashboard&);
@@ -90,7 +94,7 @@ private:
   void command(admin::every_shard);
   bool is_led_here(shard_id x);
   uint64_t next_ticket();
-  void send_to_inbox(user_id id, command_body what);
+  void send_to_inbox(user_id id, command_body what, audit_ptr audit = {});
   void show_outcomes();
   wait_diagnosis diagnosis() const;
   void ask_for_wait(shard_id in, const ask_actors& which);
@@ -112,6 +116,7 @@ private:
   bool has_operations();
   bool knows_settings();
   bool admit(const change_operations& x);
+  void note_use_of_key();
   void take_step(shard_set shards);
 
   // Lists (admin_query_lists.cpp).
@@ -120,8 +125,9 @@ private:
   // Cases, and orders to erase (admin_query_cases.cpp).
   bool has_safety();
   bool admit_tenant(const command_body& x);
+  bool admit_expiry(const command_body& x);
   bool admit(admin::give_command& x);
-  void send_to_every_shard(const command_body& what);
+  void send_to_every_shard(const command_body& what, const audit_ptr& audit = {});
   void begin_erasing(user_id user, time_us since);
   void erase_listed(const admin::give_command& x);
   void show_travelled(const admin::give_command& x);
@@ -144,6 +150,7 @@ private:
   // How far an erasure is (admin_query_erasure.cpp).
   void count_orders();
   void orders_counted(const admin::ask_erasure& x);
+  void begin_purges();
   void purge_on(const std::vector<node_id>& up, std::vector<node_id> away);
   void show_purges();
 
@@ -157,9 +164,17 @@ private:
   void add_actor_names(const rows& x);
   void show_actors();
 
+  // The audit log and the audit trail (admin_query_audit.cpp).
+  void read_audit_page();
+  std::string audited_tenant(const admin::reply_body& reply) const;
+  void audit_order(std::string_view outcome, std::string_view tenant) const;
+  audit_ptr record_with_change() const;
+  bool store_record_afterwards(std::string tenant);
+
   void wait(std::chrono::milliseconds time);
-  void audit_order(std::string_view outcome) const;
   void answer(admin::reply_body body);
+  void forget_tickets();
+  void send_reply();
   void refuse(ec code, std::string_view text = {});
 
   directory_ptr dir_;
@@ -171,6 +186,7 @@ private:
   uint64_t number_ = 0;
   frame bytes_; ///< What the question points into.
   admin::request_body question_;
+  frame reply_;              ///< While it waits for the audit record.
   std::string_view order_;   ///< What is to be changed, in a word; empty: nothing.
   std::string_view audited_; ///< That, or whose data is looked at.
   uint64_t waits_ = 0;       ///< So far; tells what is overdue from what was.
@@ -197,6 +213,7 @@ private:
 
   shard_set held_;
   std::optional<core::listed_rows> listed_;
+  std::optional<core::audit_page> audit_page_;
 
   std::vector<actor_info> actors_;
   std::shared_ptr<actors_count> counted_;

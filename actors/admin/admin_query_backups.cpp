@@ -2,6 +2,7 @@
 #include "actors/carry.hpp"
 #include "actors/core/settings/operations_changes.hpp"
 #include "actors/core/settings/takeover_changes.hpp"
+#include "actors/spawn.hpp"
 #include "schema/limits/operators.hpp"
 
 #include <utility>
@@ -58,6 +59,21 @@ bool admin_query_state::knows_settings() {
   if (!known.ok())
     refuse(known.code, known.text);
   return known.ok();
+}
+
+/// The question does not wait for this write, so a key also works without a quorum.
+void admin_query_state::note_use_of_key() {
+  if (by_.hops != 0 || !by_.name.starts_with(admin_endpoint::operator_mark)
+      || dir_->refusal_for(record::format_with_audit) != ec::none)
+    return;
+  auto name = by_.name.substr(admin_endpoint::operator_mark.size());
+  if (!endpoint_->has_unnoted_use(name, now_of(self)))
+    return;
+  admin::give_command note{admin::every_shard{},
+                           change_operations{change_operations::verb::note_use, {name}}};
+  spawn_admin_query(self->system(),
+                    {admin::encode(admin::request{1, note}), {"this node", admin::key_kind::node}},
+                    {}, endpoint_);
 }
 
 void admin_query_state::ask(const admin::ask_operators&) {

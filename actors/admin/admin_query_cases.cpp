@@ -2,6 +2,7 @@
 #include "actors/admin/shard_facts.hpp"
 #include "actors/carry.hpp"
 #include "actors/core/timeline/case_facts.hpp"
+#include "schema/admin/admin_audit.hpp"
 #include "schema/admin/operator_names.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/operators.hpp"
@@ -23,7 +24,8 @@ bool is_for(const admin::addressee& to, const command_body& what) {
       || is_of_settings(what))
     return std::holds_alternative<admin::every_shard>(to);
   if (is_any<erase_user, suspend_account, check_key, test_push, explain_delivery,
-             change_service_token, revoke_access, show_usage, suspend_tenant>(what))
+             change_service_token, revoke_access, show_usage, suspend_tenant, repeat_tenant_erasure,
+             repeat_wipe>(what))
     return std::holds_alternative<std::string>(to) || std::holds_alternative<user_id>(to);
   if (travels(what))
     return std::holds_alternative<conversation_id>(to);
@@ -50,15 +52,6 @@ status check_order(const admin::give_command& x, time_us now) {
   if (decided->decision == record::case_decision::locked && decided->until <= now)
     return {ec::too_late, "the end time of the lock must be in the future"};
   return {};
-}
-
-std::string_view tenant_named_in(const command_body& x) {
-  if (auto key = std::get_if<add_key>(&x))
-    return key->tenant;
-  if (auto change = std::get_if<change_webhook>(&x))
-    return change->values.tenant;
-  auto list = std::get_if<list_cases>(&x);
-  return list != nullptr ? list->tenant : std::string_view{};
 }
 
 /// Empty if the usual words will do.
@@ -92,7 +85,7 @@ bool admin_query_state::has_safety() {
 
 /// If not, the operator is told why. An older node would drop the tenant from the command.
 bool admin_query_state::admit_tenant(const command_body& x) {
-  auto tenant = tenant_named_in(x);
+  auto tenant = admin::tenant_named_in(x);
   if (tenant.empty())
     return true;
   auto key = std::get_if<add_key>(&x);
@@ -108,9 +101,25 @@ bool admin_query_state::admit_tenant(const command_body& x) {
   return false;
 }
 
+/// If not, the operator is told why. An older node would accept the key for ever.
+bool admin_query_state::admit_expiry(const command_body& x) {
+  auto key = std::get_if<add_key>(&x);
+  auto change = std::get_if<change_operations>(&x);
+  auto expires = key != nullptr ? key->expires : change != nullptr ? change->key.expires : 0;
+  if (expires == 0)
+    return true;
+  if (auto code = dir_->refusal_for(record::format_with_audit); code != ec::none)
+    refuse(code, "keys that expire need disk format 14 on all nodes");
+  else if (expires <= now_of(self).wall)
+    refuse(ec::too_late, "the expiry of a key must be in the future");
+  else
+    return true;
+  return false;
+}
+
 /// If not, the operator is told why.
 bool admin_query_state::admit(admin::give_command& x) {
-  if (!admit_tenant(x.what))
+  if (!admit_tenant(x.what) || !admit_expiry(x.what))
     return false;
   auto now = now_of(self).wall;
   if (auto fine = check_order(x, now); !fine.ok()) {
@@ -140,10 +149,11 @@ bool admin_query_state::admit(admin::give_command& x) {
   return !travels(x.what) || has_safety();
 }
 
-void admin_query_state::send_to_every_shard(const command_body& what) {
+/// Only shard 0 stores the audit record.
+void admin_query_state::send_to_every_shard(const command_body& what, const audit_ptr& audit) {
   missing_ = shard_count;
   for (uint8_t i = 0; i < shard_count; ++i)
-    send_to_inbox(nobody_in({i}), what);
+    send_to_inbox(nobody_in({i}), what, i == 0 ? audit : nullptr);
 }
 
 /// News of a conversation is in an outbox until the user's inbox has it. So the outboxes are
@@ -156,7 +166,7 @@ void admin_query_state::begin_erasing(user_id user, time_us since) {
 void admin_query_state::erase_listed(const admin::give_command& x) {
   missing_ = 1;
   wait(limits::report_within);
-  send_to_inbox(std::exchange(erased_next_, {}), x.what);
+  send_to_inbox(std::exchange(erased_next_, {}), x.what, record_with_change());
 }
 
 void admin_query_state::show_travelled(const admin::give_command& x) {
@@ -208,7 +218,9 @@ void admin_query_state::lock_author(time_us until) {
     return refuse(ec::internal);
   missing_ = 1;
   wait(limits::report_within);
-  send_to_inbox(user_of(*name), suspend_account{until});
+  auto lock = admin::audit_record_of(by_, admin::give_command{*name, lock_account{until}});
+  send_to_inbox(user_of(*name), suspend_account{until},
+                std::make_shared<const record::audit>(std::move(lock)));
 }
 
 } // namespace parley

@@ -40,17 +40,16 @@ bool is_any_in_state(const facts& nodes, std::string_view state) {
 
 } // namespace
 
-void admin_query_state::ask(const admin::ask_erasure&) {
+void admin_query_state::ask(const admin::ask_erasure& x) {
   if (!has_safety())
     return;
   audited_ = {}; // Only the last of many questions.
-  count_orders();
+  x.hidden&& x.purge != 0 ? begin_purges() : count_orders();
 }
 
 void admin_query_state::count_orders() {
   wait(limits::report_within);
-  auto& asked = std::get<admin::ask_erasure>(question_);
-  send_to_every_shard(asked.purge == 0 ? asked.about : count_erasures{});
+  send_to_every_shard(std::get<admin::ask_erasure>(question_).about);
 }
 
 void admin_query_state::orders_counted(const admin::ask_erasure& x) {
@@ -63,6 +62,11 @@ void admin_query_state::orders_counted(const admin::ask_erasure& x) {
     return count_orders();
   if (x.purge == 0)
     return answer(admin::erasure_progress{erasure_stage::hidden}.to_facts());
+  begin_purges();
+}
+
+void admin_query_state::begin_purges() {
+  wait(limits::report_within);
   if (!dir_->controller)
     return purge_on({dir_->self}, {});
   ask_controller({});

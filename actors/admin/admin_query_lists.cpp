@@ -6,7 +6,7 @@
 
 #include <utility>
 
-// Lists of users, rooms, API keys, tenants and stalls, and the last lines of the logs.
+// Lists of users, rooms, API keys, tenants, stalls and jobs, and the last lines of the logs.
 
 namespace parley {
 
@@ -15,6 +15,8 @@ void admin_query_state::ask(const admin::list_entries& x) {
     return answer(dir_->meters.tenants.describe(now_of(self).steady));
   if (x.what == admin::list_entries::kind::stalls)
     return answer(stalls().describe());
+  if (x.what == admin::list_entries::kind::jobs)
+    return answer(dir_->meters.jobs.describe(now_of(self).wall));
   if (x.what > admin::list_entries::kind::tenants)
     return refuse(ec::unsupported);
   if (auto wrong = admin::why_no_tenant(x.tenant); !x.tenant.empty() && !wrong.empty())
@@ -40,6 +42,10 @@ void admin_query_state::add(const rows& x) {
     return add_actor_names(x);
   if (x.code != ec::none || x.results.empty())
     return refuse(x.code == ec::none ? ec::internal : x.code);
+  if (audit_page_) {
+    audit_page_->add(x.results);
+    return read_audit_page();
+  }
   listed_->add(x.results);
   list_on();
 }

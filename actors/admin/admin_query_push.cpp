@@ -55,7 +55,7 @@ void admin_query_state::command_settings(admin::give_command& x) {
   }
   if (!wrong.empty())
     return refuse(ec::malformed, wrong);
-  send_to_inbox(nobody_in({0}), x.what);
+  send_to_inbox(nobody_in({0}), x.what, record_with_change());
 }
 
 void admin_query_state::show_settings_outcomes(const admin::give_command& x) {

@@ -93,7 +93,7 @@ void admin_query_state::command_webhooks(admin::give_command& x) {
     return send_to_every_shard(x.what);
   if (asked != nullptr)
     wait(limits::webhook_answer_within + limits::report_within);
-  send_to_inbox(nobody_in({0}), x.what);
+  send_to_inbox(nobody_in({0}), x.what, record_with_change());
 }
 
 /// By one of the shards that it leads.

@@ -3,6 +3,7 @@
 #include "actors/audit.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
+#include "schema/admin/admin_audit.hpp"
 #include "schema/limits/requests.hpp"
 
 #include <utility>
@@ -22,7 +23,6 @@ void admin_session_state::start(caf::io::connection_handle connection,
                                 admin_endpoint_ptr endpoint) {
   connection_ = connection;
   endpoint_ = std::move(endpoint);
-  ++endpoint_->connections;
   peer_ = self->remote_addr(connection_);
   if (auto certificate = endpoint_->tls.load())
     tls_ = std::make_unique<core::tls>(std::move(certificate));
@@ -75,8 +75,11 @@ void admin_session_state::take(const admin::request& x, const frame& bytes) {
     return end(x.number, ec::hello_first);
   if (x.number == 0)
     return end(0, ec::malformed);
-  if (!by_.name.empty() && !endpoint_->identify(key_, peer_))
-    return end(x.number, ec::wrong_credentials, "this operator's key was removed");
+  if (!by_.name.empty() && !endpoint_->identify(key_, peer_)) {
+    auto expired = endpoint_->check_expiry(key_);
+    return expired.ok() ? end(x.number, ec::wrong_credentials, "this operator's key was removed")
+                        : end(x.number, expired.code, expired.text);
+  }
   phase_ = phase::asking;
   spawn_admin_query(self->system(), {bytes, by_, key_, counted_}, admin_session_actor{self},
                     endpoint_);
@@ -91,9 +94,13 @@ void admin_session_state::greet(uint64_t number, const admin::hello& x) {
   auto known = endpoint_->identify(x.key, peer_);
   if (!known) {
     if (refusal_.ok())
+      refusal_ = endpoint_->check_expiry(x.key);
+    if (refusal_.ok())
       refusal_ = {ec::wrong_credentials, "wrong admin key"};
     audit("event=admin-refused from={} reason={}", peer_,
-          refusal_.code == ec::retry ? "not-ready" : "wrong-key");
+          refusal_.code == ec::retry           ? "not-ready"
+          : refusal_.code == ec::token_expired ? "expired-key"
+                                               : "wrong-key");
     phase_ = phase::refusing;
     number_ = number;
     self->delayed_send(self, limits::admin_refusal_after, overdue{});
@@ -102,8 +109,7 @@ void admin_session_state::greet(uint64_t number, const admin::hello& x) {
   key_ = x.key;
   by_ = *std::move(known);
   if (std::exchange(phase_, phase::greeted) == phase::fresh)
-    audit("event=admin-connected from={} key={}", peer_,
-          by_.name.empty() ? admin::word_of(by_.key) : by_.name);
+    audit("event=admin-connected from={} key={}", peer_, admin::name_of_key(by_));
   reply(number, admin::welcome{admin::protocol_version, "parleyd"});
 }
 

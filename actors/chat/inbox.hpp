@@ -22,6 +22,26 @@ struct inbox_traits {
   using event = inbox_event;
   using wake = wake_inbox;
   using done = inbox_done;
+
+  static void configure(core& x, const directory& dir) {
+    x.keep_notices(dir.notices);
+    x.allow_files(dir.files);
+    x.rule_logins(dir.logins);
+    x.sign_with(dir.token_keys);
+    x.limit_strangers(dir.strangers);
+    x.run_in_cluster(!dir.replicas.empty());
+  }
+
+  static void follow_node(core& x, directory& dir, shard_id shard) {
+    x.follow_disk(dir.last_write.load(std::memory_order_relaxed) != ec::none);
+    x.follow_load(dir.admission.is_behind(shard));
+    x.follow_leader(dir.groups[shard.value].reads.led_term());
+    x.follow_format(dir.agreed_format.load(std::memory_order_relaxed));
+  }
+
+  static void choose_lane(const core& x, const actions&, observed<actor::base>& self) {
+    self.use_slow_lane(x.is_unused());
+  }
 };
 
 using inbox_state = resident_state<inbox_traits>;

@@ -13,12 +13,16 @@
 
 namespace parley {
 
-/// What an actor that lives in a shard - a room, an inbox - does around its
+/// What an actor that lives in a shard - a room, an inbox, a keeper - does around its
 /// core: hands it events, carries out its actions, arms its timer, and tells
 /// the shard when it may be let go.
 ///
 /// `Traits` names the actor's handle, core, id, event, and the messages `wake`
-/// and `done` to its shard.
+/// and `done` to its shard. It also has these functions:
+///
+///   configure(core, directory)           once, before the core starts
+///   follow_node(core, directory, shard)  before every step
+///   choose_lane(core, actions, actor)    after every step
 template <class Traits>
 struct resident_state {
   static constexpr const char* name = Traits::name;
@@ -40,18 +44,7 @@ struct resident_state {
     }
     follow_rules();
     core->share_policies(dir->policies);
-    if constexpr (requires { core->keep_notices(true); })
-      core->keep_notices(dir->notices);
-    if constexpr (requires { core->allow_files({}); })
-      core->allow_files(dir->files);
-    if constexpr (requires { core->rule_logins(dir->logins); })
-      core->rule_logins(dir->logins);
-    if constexpr (requires { core->sign_with(dir->token_keys); })
-      core->sign_with(dir->token_keys);
-    if constexpr (requires { core->limit_strangers(dir->strangers); })
-      core->limit_strangers(dir->strangers);
-    if constexpr (requires { core->run_in_cluster(true); })
-      core->run_in_cluster(!dir->replicas.empty());
+    Traits::configure(*core, *dir);
     auto out = begin();
     auto now = now_of(self, *dir);
     if (!run_isolated([&] { core->start(now, out); }))
@@ -123,15 +116,7 @@ private:
 
   /// What nodes have agreed on may have changed, and the webhooks.
   void follow_rules() {
-    if constexpr (requires { core->rule(room_rules{}); }) {
-      core->rule(rules_of_rooms(*dir));
-    } else {
-      core->follow_disk(dir->last_write.load(std::memory_order_relaxed) != ec::none);
-      auto shard = shard_of(id);
-      core->follow_load(dir->admission.is_behind(shard));
-      core->follow_leader(dir->groups[shard.value].reads.led_term());
-      core->follow_format(dir->agreed_format.load(std::memory_order_relaxed));
-    }
+    Traits::follow_node(*core, *dir, shard_of(id));
     if (auto version = dir->settings.version(); std::exchange(settings_seen, version) != version)
       core->follow(dir->settings.get());
   }
@@ -148,10 +133,7 @@ private:
       x.sent_at = now.steady;
       waits.add(x, *self);
     }
-    if constexpr (requires { core->is_unused(); })
-      self->use_slow_lane(core->is_unused());
-    else if (!out.tells.empty()) // A room must not outrun its crowd, whose mailboxes have no limit.
-      self->use_slow_lane(std::ranges::any_of(out.tells, &tell::is_for_crowd));
+    Traits::choose_lane(*core, out, *self);
     self->show(sizeof(*self) + core->footprint(), core->open());
     if (is_traced())
       trace_actions(name, id, out);

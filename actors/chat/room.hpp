@@ -23,6 +23,18 @@ struct room_traits {
   using event = room_event;
   using wake = wake_room;
   using done = room_done;
+
+  static void configure(core&, const directory&) {}
+
+  static void follow_node(core& x, const directory& dir, shard_id) {
+    x.rule(rules_of_rooms(dir));
+  }
+
+  /// A room must not outrun its crowd, whose mailboxes have no limit.
+  static void choose_lane(const core&, const actions& out, observed<actor::base>& self) {
+    if (!out.tells.empty())
+      self.use_slow_lane(std::ranges::any_of(out.tells, &tell::is_for_crowd));
+  }
 };
 
 using room_state = resident_state<room_traits>;

@@ -51,6 +51,12 @@ inbox_actor shard_host::wake(user_id x, life as) {
   return result;
 }
 
+keeper_actor shard_host::wake(keeper_id x, life as) {
+  auto result = spawn_keeper(self, x, as, dir);
+  self->monitor(result);
+  return result;
+}
+
 relay_actor shard_host::begin_relay(life as) {
   auto result = spawn_relay(self, id, as, dir);
   self->link_to(result);
@@ -107,7 +113,11 @@ void shard_state::start(shard_id id, directory_ptr dir) {
 }
 
 void shard_state::handle(const leads& x) {
+  if (core->route().leading())
+    host.dir->meters.jobs.remove(host.id);
   core->follow(x.leader, x.epoch);
+  core->follow_search(rules_of_rooms(*host.dir).backfill_level());
+  host.dir->key_expiries[host.id.value] = core->first_key_expiry();
   hand_to_dispatcher(*host.dir, {shard_led{host.id, core->route().leading()}});
   arm_timer();
 }
@@ -126,7 +136,9 @@ void shard_state::handle(const reachable& x) {
 
 void shard_state::handle(const rows& x) {
   auto rules = rules_of_rooms(*host.dir);
-  core->take(x, rules.keep, rules.upgrading);
+  core->take(x, rules.keep, rules.format);
+  if (x.token == core::expiry_sweep::token)
+    host.dir->key_expiries[host.id.value] = core->first_key_expiry();
   arm_timer();
 }
 
@@ -154,6 +166,8 @@ void shard_state::crashed(const caf::actor_addr& who) {
     log::error("event=room-crashed shard={}", host.id.value);
   else if (what == kind::inbox)
     log::error("event=inbox-crashed shard={}", host.id.value);
+  else if (what == kind::keeper)
+    log::error("event=keeper-crashed shard={}", host.id.value);
 }
 
 void shard_state::say_who_is_awake() {
@@ -171,9 +185,9 @@ void shard_state::arm(const Wake& x) {
 }
 
 void shard_state::handle(tick x) {
-  if (!x.skipped && !alarm_.rings(steady_now_of(self)))
-    return;
-  core->step(x);
+  core->follow_search(rules_of_rooms(*host.dir).backfill_level());
+  if (x.skipped || alarm_.rings(steady_now_of(self)))
+    core->step(x);
   arm_timer();
 }
 
@@ -213,6 +227,10 @@ actors_report shard_state::show_actors(const ask_actors& which) {
     if (x.who && (which.is_for_all() || id == which.user))
       add("inbox", id, x.who).user = id;
   });
+  core->awake_keepers().for_each([&](keeper_id id, const auto& x) {
+    if (x.who && which.is_for_all())
+      add("state_writer", id, x.who);
+  });
   if (core->relay() && which.is_for_all())
     result.items.push_back(info_of("outbox_relay", core->relay(),
                                    "shard " + std::to_string(host.id.value), host.id.value));
@@ -237,6 +255,8 @@ shard_actor::behavior_type shard(self_of<shard_actor, shard_state> self, shard_i
     [](auto self, tick x) { self->state.handle(x); },
     [](auto self, const room_done& x) { self->state.done(x); },
     [](auto self, const inbox_done& x) { self->state.done(x); },
+    [](auto self, const wake_keeper& x) { self->state.arm(x); },
+    [](auto self, const keeper_done& x) { self->state.done(x); },
     [](auto self, const writer_failed& x) { self->state.handle(x); },
     [](auto self, const leads& x) { self->state.handle(x); },
     [](auto self, const relinked& x) { self->state.handle(x); },

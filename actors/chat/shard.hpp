@@ -16,6 +16,7 @@ namespace parley {
 struct shard_host {
   using room = room_actor;
   using inbox = inbox_actor;
+  using keeper = keeper_actor;
   using relay = relay_actor;
 
   shard_actor::pointer self;
@@ -25,6 +26,7 @@ struct shard_host {
 
   room_actor wake(conversation_id x, life as);
   inbox_actor wake(user_id x, life as);
+  keeper_actor wake(keeper_id x, life as);
   relay_actor begin_relay(life as);
 
   template <class Handle, class Event>
@@ -76,8 +78,8 @@ struct shard_state {
   void forward(Mails& x) {
     core->forward(x);
     say_who_is_awake();
-    if (!core->route().leading())
-      arm_timer(); // What waits for a leader does not wait for ever.
+    if (core->has_deadline_of_mail())
+      arm_timer();
   }
 
   void handle(const leads& x);

@@ -5,6 +5,7 @@
 #include "actors/io/multiplexer.hpp"
 #include "actors/threads/prefetch.hpp"
 #include "schema/limits/connections.hpp"
+#include "schema/limits/delivery.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -18,13 +19,15 @@ void outgoing_router_state::start(directory_ptr dir, size_t thread) {
   self->delayed_send(self, limits::session_tick, tick{});
 }
 
-/// By session, so that a connection is written to once. Its parcels keep their order.
+/// By session, so that a connection is written to once. Its parcels keep their order. News for
+/// watchers comes last, so that it never overtakes the answer to a `watch`.
 void outgoing_router_state::empty_queue() {
   thread_->outgoing.take(taken_);
   std::vector<std::pair<session_id, parcel*>> by_session;
   by_session.reserve(taken_.size());
   for (auto& x : taken_)
-    by_session.emplace_back(x.to, &x);
+    if (!x.watched)
+      by_session.emplace_back(x.to, &x);
   std::ranges::sort(by_session);
   for (auto at = by_session.begin(); at != by_session.end();) {
     auto& x = *at->second;
@@ -34,10 +37,25 @@ void outgoing_router_state::empty_queue() {
     flush_slowly(x.slow);
     hand_over(x);
   }
+  if (by_session.size() != taken_.size())
+    for (auto& x : taken_)
+      if (x.watched)
+        fan_out(x);
   flush_slowly(false);
   taken_.clear();
   if (taken_.capacity() > limits::mailbag_kept)
     taken_.shrink_to_fit();
+}
+
+/// A session that takes news at once does not change the board meanwhile.
+void outgoing_router_state::fan_out(parcel& x) {
+  auto watchers = thread_->watchers.of(x.watched->conversation);
+  flush_slowly(watchers.size() >= limits::crowd_per_shard);
+  for (auto& watcher : watchers) {
+    x.to = watcher.session;
+    if (auto session = thread_->sessions.find(x.to); session != nullptr && !session->sink->take(x))
+      self->send(session->who, x);
+  }
 }
 
 void outgoing_router_state::flush_slowly(bool yes) {
@@ -67,6 +85,11 @@ void outgoing_router_state::tell_everybody(const Message& x) {
 
 void outgoing_router_state::tick_next_share() {
   self->delayed_send(self, limits::session_tick, tick{});
+  if (!thread_->watchers.empty()) {
+    actions leases;
+    thread_->watchers.tick(steady_now_of(self), leases);
+    carry(self, *dir_, {}, std::move(leases));
+  }
   if (round_.empty()) {
     round_ = thread_->sessions.all();
     share_ = round_.size() / limits::session_tick_shares + 1;

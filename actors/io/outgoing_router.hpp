@@ -38,6 +38,7 @@ struct outgoing_router_state {
 private:
   void flush_slowly(bool yes);
   void hand_over(parcel& x);
+  void fan_out(parcel& x);
   template <class Message>
   void tell(session_id id, const Message& x);
   template <class Message>

@@ -3,6 +3,7 @@
 #include "actors/actor_info.hpp"
 #include "actors/audit.hpp"
 #include "actors/carry.hpp"
+#include "actors/core/access/audit_events.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
 #include "actors/trace.hpp"
@@ -279,6 +280,10 @@ void session_state::carry(actions&& what) {
   parley::carry(self, *dir_, {id_.value}, std::move(what));
 }
 
+void session_state::set_watch(conversation_id room, core::watch_mode mode) {
+  thread().watchers.set(room, id_, mode);
+}
+
 bool session_state::enter_logins(shard_id of) {
   thread().logins.set_round_trip(dir_->peers.longest_round_trip());
   return thread().logins.enter(id_, of);
@@ -327,19 +332,19 @@ std::string_view session_state::user() const {
   return name.empty() ? std::string_view{"-"} : name;
 }
 
+/// Only a successful login tells the user's tenant.
 void session_state::audit(const core::login_attempts::line& x) {
-  auto& actor = core->who().actor;
-  auto by = actor.empty() ? user() : std::string_view{actor};
-  auto outcome = x.outcome == ec::none ? "done" : name_of(x.outcome);
-  if (x.conversation)
-    return parley::audit(
-      "event={} user={} by={} from={} session={} outcome={} tenant={} conversation={}", x.what,
-      x.user, by, from(), id_.value, outcome, x.tenant, in_hex(x.conversation));
-  if (x.tenant.empty())
-    return parley::audit("event={} user={} by={} from={} session={} outcome={}", x.what, x.user, by,
-                         from(), id_.value, outcome);
-  parley::audit("event={} user={} by={} from={} session={} outcome={} tenant={}", x.what, x.user,
-                by, from(), id_.value, outcome, x.tenant);
+  auto& who = core->who();
+  auto by = who.actor.empty() ? user() : std::string_view{who.actor};
+  auto outcome = x.outcome != ec::none ? name_of(x.outcome) : x.is_pending ? "pending" : "done";
+  auto is_about_user = x.change.target.empty();
+  audit_with({{"tenant", x.change.tenant.empty() && is_about_user ? who.tenant : x.change.tenant},
+              {"conversation", x.conversation ? in_hex(x.conversation) : ""},
+              {"key", who.key.empty() ? "" : core::backend_name(who)},
+              {"about", x.change.target},
+              {"detail", x.change.detail}},
+             "event={} user={} by={} from={} session={} outcome={}", x.what, x.user, by, from(),
+             id_.value, outcome);
 }
 
 bool session_state::holds_for_audit(const outgoing& answer) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/inbox/erasing/retained_data.hpp"
+#include "actors/core/jobs/purge_search.hpp"
 #include "actors/directory.hpp"
 #include "schema/admin.hpp"
 
@@ -8,15 +8,16 @@
 
 namespace parley {
 
-/// Does for the erasures of backends what `parleyctl erase` does for an operator: asks until all
-/// that was erased is hidden, and every node has purged its disk. All erasures that wait when a
-/// round begins share its purge. It keeps nothing on disk, because inboxes ask again.
+/// Has every node purge its disk for the erasures of backends. All erasures that wait when a round
+/// begins share its purge. It keeps nothing on disk, because their jobs ask again.
 ///
-///   hiding --> searching for retained data --> purging --> finished
-///                                                 +--> stalled, while a node is down
+///   searching --> purging --> finished
+///                    +--> stalled, while a node is down
 ///
-/// The search comes before the purge, so that a row that it does not find is purged. A stalled
-/// round begins again as soon as another erasure waits, so the other nodes purge for that one too.
+/// The search (core/jobs/purge_search.hpp) comes before the purge, so a row that it does not find
+/// is purged. An erasure whose own data is not hidden yet drops out, and holds up no other. A
+/// stalled round begins again as soon as another erasure waits, so the other nodes purge for that
+/// one too.
 class erasure_rounds {
 public:
   /// The token of its loads.
@@ -37,22 +38,25 @@ public:
 private:
   using jobs = std::map<user_id, erasure_job>;
 
-  enum class stage : uint8_t { hiding, searching, purging, stalled };
+  enum class stage : uint8_t { searching, purging, stalled };
 
   void begin(directory& dir);
-  void ask(directory& dir, const admin::ask_erasure& question);
+  void ask(directory& dir);
   void search(directory& dir);
-  void stall();
+  void purge_what_is_hidden(directory& dir);
+  void stall(directory& dir, const std::string& why);
+  void report(directory& dir, user_id subject, std::string_view step, std::string waits_for) const;
   void finish(directory& dir);
   void pause();
 
   purger_actor::pointer self_;
   jobs waiting_;
   jobs current_;
-  stage stage_ = stage::hiding;
+  stage stage_ = stage::searching;
   admin::ask_erasure purge_;
-  core::retained_data retained_;
+  core::purge_search search_;
   std::chrono::microseconds stalled_until_{};
+  time_us began_ = 0; ///< The current round.
 };
 
 } // namespace parley

@@ -101,7 +101,9 @@ void file_replicator_state::hear(const peer_message& x) {
 void file_replicator_state::erase(const command& x) {
   core::file_replicator_actions out;
   auto& file = std::get<erase_file>(*x.what);
-  auto done = file.unkept ? core_->erase_unkept(file.hash, out) : core_->erase(file.hash, out);
+  auto done = !file.unkept        ? core_->erase(file.hash, out)
+              : file.hash.empty() ? core_->erase_uploads_of_deleted_users(out)
+                                  : core_->erase_unkept(file.hash, out);
   carry_out(std::move(out));
   caf::anon_send(dir_->purger, outcome{x.ticket, done.code, {{"text", done.text}}});
 }

@@ -38,7 +38,7 @@ void purger_state::take_next() {
   began_at_ = now_of(self).steady;
   running_ = waiting_.size();
   files_done_ = 0;
-  stage_ = dir->replicas.empty() ? stage::deleting_file : stage::asking_leaders;
+  stage_ = dir->replicas.empty() ? stage::deleting_uploads : stage::asking_leaders;
   self->send(self, tick{});
 }
 
@@ -48,6 +48,8 @@ void purger_state::go_on() {
       return ask_leaders();
     case stage::cutting_logs:
       return cut_logs();
+    case stage::deleting_uploads:
+      return self->send(dir->file_replicator, command{0, erase_file{{}, true}});
     case stage::deleting_file:
       return delete_file();
     case stage::rewriting:
@@ -93,7 +95,7 @@ void purger_state::cut_logs() {
       disk->flush(group_id{i});
   }
   if (all)
-    stage_ = stage::deleting_file;
+    stage_ = stage::deleting_uploads;
   look_again();
 }
 
@@ -115,6 +117,12 @@ void purger_state::delete_file() {
 void purger_state::add(const outcome& of_file) {
   if (of_file.code == ec::retry)
     return look_again();
+  if (stage_ == stage::deleting_uploads) {
+    if (of_file.code != ec::none)
+      return end({of_file.code, std::get<std::string>(of_file.facts.front().value)});
+    stage_ = stage::deleting_file;
+    return delete_file();
+  }
   auto& x = waiting_[files_done_];
   auto was_banned = std::exchange(x.has_banned_file, false);
   if (!was_banned)

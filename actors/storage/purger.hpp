@@ -19,7 +19,8 @@ namespace parley {
 /// Takes what was erased off the disk of this node. Purges that wait are made together. The rows
 /// are overwritten by then; Raft's logs, the store's files and the bytes of a file still have it.
 ///
-///   ask the leaders how far they are -> cut the logs there -> delete the files -> purge the store
+///   ask the leaders how far they are -> cut the logs there -> delete uploads and files
+///   -> purge the store
 ///
 /// An admin query gets its outcome when the purge is over. It asks again with the same id until
 /// then, and afterwards is answered at once.
@@ -45,7 +46,13 @@ struct purger_state {
   erasure_rounds rounds;
 
 private:
-  enum class stage : uint8_t { asking_leaders, cutting_logs, deleting_file, rewriting };
+  enum class stage : uint8_t {
+    asking_leaders,
+    cutting_logs,
+    deleting_uploads,
+    deleting_file,
+    rewriting
+  };
 
   struct purge {
     admin::ask_erasure what;

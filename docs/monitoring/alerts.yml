@@ -64,6 +64,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has nearly as many open files or connections as it may"
           description: "Raise the limit of open files. See docs/operate/options.md#open-files."
+      - alert: ParleyJobStalled
+        expr: parley_jobs_stalled_seconds > 900
+        labels: {severity: ticket}
+        annotations:
+          summary: "a job of the kind {{ $labels.kind }} has made no progress for 15 minutes at {{ $labels.instance }}"
+          description: "`parleyctl jobs` shows what the job waits for. It continues by itself once that is resolved. See docs/operate/monitoring.md#jobs."
       - alert: ParleyBackupOld
         expr: time() - parley_backup_last_timestamp_seconds > 2 * (parley_backup_every_seconds > 0) or (time() - parley_backup_last_timestamp_seconds > 2 * 86400 unless (parley_backup_every_seconds > 0)) or (parley_build_info unless on (instance) parley_backup_last_timestamp_seconds) or parley_backup_last_timestamp_seconds - time() > 600
         for: 1h
@@ -101,7 +107,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} was restored to an earlier moment, so revoked keys may work again"
-          description: "`parleyctl backup review` lists the undone revocations. `--revoke` repeats them, and `--accept` does not. See docs/operate/recovery.md#review-access."
+          description: "`parleyctl backup review` lists the undone revocations and erasures. `--revoke` repeats the revocations, `--repeat-erasures` repeats both, and `--accept` repeats neither. See docs/operate/recovery.md#review-access."
       - alert: ParleySettingsDiffer
         expr: parley_settings_differ > 0
         for: 1h
@@ -130,6 +136,13 @@ groups:
         annotations:
           summary: "the certificate of {{ $labels.instance }} for {{ $labels.of }}, or its authority, ends within two weeks"
           description: "Renew the certificate for clients, operators or nodes. If its CA expires first, renew that: `openssl x509 -enddate` shows the end of each. See docs/operate/cluster.md#keys-and-certificates."
+      - alert: ParleyKeyExpires
+        expr: parley_key_expires_timestamp_seconds - time() < 14 * 86400
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "an {{ $labels.of }} key expires within two weeks, or has expired"
+          description: "`parleyctl key list` and `parleyctl operator list` show which key. Add a new one, deploy it, and remove the old one. See docs/operate/operators.md#keys."
       - alert: ParleyWithoutLeader
         expr: parley_groups_without_leader > 0
         for: 1m

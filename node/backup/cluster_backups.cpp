@@ -40,8 +40,9 @@ cluster_backups::cluster_backups(backup_context context, admin_endpoint_ptr endp
 }
 
 status cluster_backups::begin(admin::cluster_backup job) {
-  if (job.what == job_verb::revoke_access || job.what == job_verb::keep_access)
-    return review_.decide(job.what == job_verb::revoke_access);
+  if (job.what == job_verb::revoke_access || job.what == job_verb::keep_access
+      || job.what == job_verb::repeat_erasures)
+    return review_.decide(job.what);
   auto schedule = dir_.operations().schedule;
   auto is_extra = schedule.keep != 0 && job.plan.keep == 0
                   && (job.plan.target.empty() || job.plan.target == schedule.target);

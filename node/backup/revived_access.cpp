@@ -2,6 +2,7 @@
 
 #include "actors/log.hpp"
 #include "node/ask_node.hpp"
+#include "node/backup/repeated_erasures.hpp"
 #include "persistence/backup/cluster/access_review.hpp"
 #include "schema/limits/backups.hpp"
 #include "schema/tenants.hpp"
@@ -27,6 +28,16 @@ bool covers_all(const access_review& review, const std::vector<rollback>& rollba
 
 std::span<const review_finding> first_findings(const access_review& x, size_t count) {
   return std::span{x.findings}.first(std::min(x.findings.size(), count));
+}
+
+/// Once the access is revoked, only the erasures wait for a decision.
+std::shared_ptr<const access_review> open_part(std::shared_ptr<const access_review> all,
+                                               const operations& state) {
+  if (!all || !state.unreviewed.empty())
+    return all;
+  auto result = std::make_shared<access_review>(*all);
+  std::erase_if(result->findings, std::not_fn(is_erasure));
+  return result;
 }
 
 /// Removes a webhook that was removed, and switches off one that was changed.
@@ -74,7 +85,7 @@ revived_access::review_ptr revived_access::review(const std::vector<rollback>& p
 }
 
 void revived_access::look_after() {
-  auto pending = endpoint_->dir->operations().unreviewed;
+  auto pending = endpoint_->dir->operations().undecided();
   if (pending.empty() || !endpoint_->dir->standing())
     return;
   auto known = review(pending);
@@ -126,12 +137,13 @@ access_review revived_access::read(const std::vector<rollback>& pending,
 }
 
 std::vector<std::string> revived_access::warnings() const {
-  auto pending = endpoint_->dir->operations().unreviewed;
+  auto state = endpoint_->dir->operations();
+  auto pending = state.undecided();
   if (pending.empty())
     return {};
-  auto text = "the restore to " + in_utc(pending.back().moment)
-              + " has undone all later revocations and erasures";
-  auto known = review(pending);
+  auto text = "the restore to " + in_utc(pending.back().moment) + " has undone all later "
+              + (state.unreviewed.empty() ? "erasures" : "revocations and erasures");
+  auto known = open_part(review(pending), state);
   if (known != nullptr && !known->findings.empty()) {
     auto named = first_findings(*known, limits::findings_named);
     for (auto& x : named)
@@ -145,19 +157,25 @@ std::vector<std::string> revived_access::warnings() const {
 }
 
 facts revived_access::describe() const {
-  auto pending = endpoint_->dir->operations().unreviewed;
+  auto state = endpoint_->dir->operations();
+  auto pending = state.undecided();
   if (pending.empty())
     return {};
   static const access_review absent{{}, {no_list}};
   static const access_review unread{{}, {"this node is still reading the target"}};
-  auto found = review(pending);
+  auto found = open_part(review(pending), state);
   auto& known = !found ? unread : found->gaps.empty() ? absent : *found;
   facts findings;
-  for (auto& x : first_findings(known, limits::findings_listed))
-    findings.push_back(
-      {"what",
-       word_of(x.what),
-       {{"user", shown_user_of(x)}, {"name", x.name}, {"revocable", can_revoke(x)}}});
+  for (auto& x : first_findings(known, limits::findings_listed)) {
+    findings.push_back({"what",
+                        word_of(x.what),
+                        {{"user", shown_user_of(x)},
+                         {"name", x.name},
+                         {"revocable", can_revoke(x)},
+                         {"erasure", is_erasure(x)}}});
+    if (x.what == review_finding::kind::erased_file && !x.later_hash.empty())
+      findings.back().facts.emplace_back("sha256", to_hex(x.later_hash));
+  }
   facts gaps;
   for (auto& x : known.gaps)
     gaps.emplace_back("text", x);
@@ -168,14 +186,20 @@ facts revived_access::describe() const {
     all.emplace_back("reading", true);
   if (std::lock_guard lock{mutex_}; !failure_.empty())
     all.emplace_back("failure", failure_);
-  return {fact{"review", std::move(all)}};
+  return {fact{state.unreviewed.empty() ? "erasure-review" : "review", std::move(all)}};
 }
 
-status revived_access::decide(bool revokes) {
-  auto pending = endpoint_->dir->operations().unreviewed;
+status revived_access::decide(admin::cluster_backup::verb what) {
+  auto state = endpoint_->dir->operations();
+  auto pending = state.undecided();
+  auto revokes = what != admin::cluster_backup::verb::keep_access;
+  auto repeats = what == admin::cluster_backup::verb::repeat_erasures;
   if (pending.empty())
     return {ec::no_request, "no restore to an earlier moment waits for a review"};
-  auto known = review(pending);
+  if (auto code = endpoint_->dir->refusal_for(record::format_with_jobs);
+      repeats && code != ec::none)
+    return {code, "repeating erasures needs disk format 14 on all nodes"};
+  auto known = open_part(review(pending), state);
   if (revokes && !known)
     return {ec::retry, "this node is still reading the target"};
   if (revokes && known->gaps.empty())
@@ -188,13 +212,19 @@ status revived_access::decide(bool revokes) {
     return {ec::retry, "this node is stopping, or is still carrying out a review"};
   is_running_ = true;
   failure_.clear();
-  thread_ = std::jthread{[this, revokes, known](const std::stop_token& stop) {
+  auto keeps_erasures = revokes && !repeats && std::ranges::any_of(known->findings, is_erasure)
+                        && endpoint_->dir->refusal_for(record::format_with_jobs) == ec::none;
+  change_operations end{keeps_erasures ? change_operations::verb::note_revocation
+                                       : change_operations::verb::note_review};
+  thread_ = std::jthread{[this, revokes, repeats, known, end,
+                          moment = pending.front().moment](const std::stop_token& stop) {
     auto done = revokes ? revoke_all(*known, stop) : status{};
+    if (done.ok() && repeats)
+      done = repeat_all(*known, moment, stop);
     if (done.ok())
-      done = command(
-        {admin::every_shard{}, change_operations{change_operations::verb::note_review}}, stop);
+      done = command({admin::every_shard{}, end}, stop);
     if (done.ok())
-      log::info("event=restore-reviewed revoked={}", revokes);
+      log::info("event=restore-reviewed revoked={} erased={}", revokes, repeats);
     std::lock_guard ending{mutex_};
     failure_ = done.text;
     is_running_ = false;
@@ -215,6 +245,23 @@ status revived_access::revoke_all(const access_review& x, const std::stop_token&
     if (auto done = revoke(finding, stop); !done.ok())
       return {done.code, "cannot revoke " + in_words(finding) + ": " + done.text};
   return {};
+}
+
+status revived_access::repeat_all(const access_review& x, time_us restored,
+                                  const std::stop_token& stop) const {
+  using enum review_finding::kind;
+  status result;
+  for (auto& finding : x.findings) {
+    auto commands = commands_to_repeat(finding, restored);
+    if (commands.empty() && (finding.what == erased_file || finding.what == erased_messages))
+      result = {ec::not_found, "cannot repeat " + in_words(finding)
+                                 + ": the backup does not identify it. The other erasures are "
+                                   "repeated. Erase this one yourself, then accept the review"};
+    for (auto& each : commands)
+      if (auto done = command(each, stop); !done.ok() && done.code != ec::unknown_conversation)
+        return {done.code, "cannot repeat " + in_words(finding) + ": " + done.text};
+  }
+  return result;
 }
 
 /// What an operator or a user has replaced since the restore stays.

@@ -1,6 +1,9 @@
 #include "node/http/cluster_routes.hpp"
 
 #include "node/http/route_table.hpp"
+#include "schema/admin/operator_names.hpp"
+#include "schema/id_text.hpp"
+#include "schema/identity.hpp"
 #include "schema/limits/disk.hpp"
 #include "schema/limits/operators.hpp"
 
@@ -84,7 +87,9 @@ admin::request_body read_schedule(const route_input& x) {
 admin::request_body read_new_operator(const route_input& x) {
   x.in.require("role");
   auto role = static_cast<operator_role>(index_of_word(x, "role", operator_role_names, ""));
-  return change_settings({change_operations::verb::add_operator, {x.needed_text("name"), role}});
+  operator_key key{
+    .name = x.needed_text("name"), .role = role, .expires = x.in.get<time_us>("expires")};
+  return change_settings({change_operations::verb::add_operator, std::move(key)});
 }
 
 template <class Request>
@@ -102,6 +107,25 @@ admin::request_body read_log_lines(const route_input& x) {
   return admin::ask_log{Audit, x.text("containing")};
 }
 
+user_id read_user_id(const std::string& text) {
+  auto id = admin::id_of_user(text);
+  if (!id)
+    throw wire::bad_json{"'user' must be the name of a user, or id:ID"};
+  return *id;
+}
+
+admin::request_body read_audit_records(const route_input& x) {
+  auto page = from_hex(x.text("page"));
+  if (!page)
+    throw wire::bad_json{"'page' must be the 'next' of an answer, or the 'id' of a record"};
+  return admin::ask_audit{x.text("tenant"),
+                          x.in.get<time_us>("since"),
+                          x.in.get<time_us>("until"),
+                          *std::move(page),
+                          x.in.get<uint32_t>("limit"),
+                          x.in.has("user") ? read_user_id(x.text("user")) : user_id{}};
+}
+
 const std::array cluster_routes = std::to_array<operator_route>({
   {"GET status", read_nothing<admin::ask_status>},
   {"GET figures", read_nothing<admin::ask_figures>},
@@ -110,10 +134,15 @@ const std::array cluster_routes = std::to_array<operator_route>({
    [](const route_input&) -> admin::request_body {
      return admin::list_entries{admin::list_entries::kind::stalls};
    }},
+  {"GET jobs",
+   [](const route_input&) -> admin::request_body {
+     return admin::list_entries{admin::list_entries::kind::jobs};
+   }},
   {"POST drain", read_nothing<admin::start_drain>},
   {"POST compact", read_nothing<admin::compact>},
   {"GET log", read_log_lines<false>},
   {"GET audit", read_log_lines<true>},
+  {"GET audit-records", read_audit_records},
   {"GET log/level", read_nothing<admin::change_log>},
   {"PUT log/level",
    [](const route_input& x) -> admin::request_body {
@@ -140,15 +169,17 @@ const std::array cluster_routes = std::to_array<operator_route>({
    [](const route_input&) { return change_settings({change_operations::verb::take_over}); }},
   {"POST backups/review/revoke", read_backup_job<admin::cluster_backup::verb::revoke_access>},
   {"POST backups/review/keep", read_backup_job<admin::cluster_backup::verb::keep_access>},
+  {"POST backups/review/repeat-erasures",
+   read_backup_job<admin::cluster_backup::verb::repeat_erasures>},
   {"PUT backups/schedule", read_schedule},
   {"DELETE backups/schedule",
    [](const route_input&) { return change_settings({change_operations::verb::schedule}); }},
   {"GET operators", read_nothing<admin::ask_operators>},
   {"POST operators", read_new_operator},
   {"DELETE operators/*",
-   [](const route_input& x) {
-     return change_settings({change_operations::verb::remove_operator, {x.names.front()}});
-   }},
+   [](
+     const route_input&
+       x) { return change_settings({change_operations::verb::remove_operator, {x.names.front()}}); }},
   {"POST dashboard/codes", read_nothing<admin::open_dashboard>},
 });
 

@@ -73,6 +73,11 @@ core::http_answer refuse_key(const operator_call& x) {
     "enough for cases, and an API key for webhooks");
 }
 
+core::http_answer refuse_expired_key(const operator_call& x, std::string_view text) {
+  audit("event=admin-refused from={} reason=expired-key", x.peer);
+  return problem(ec::token_expired, text);
+}
+
 /// The webhook that an API key adds does not get what the key writes, unless it says otherwise.
 void leave_out_own(admin::request_body& asked, const std::string& api_key) {
   auto given = std::get_if<admin::give_command>(&asked);
@@ -125,6 +130,8 @@ operator_calls::identify(const call& x) const {
     is_session ? endpoint_->dashboard.key_of(x.key, steady_now()) : from_hex(x.key).value_or("");
   auto known = endpoint_->dir->settings_known(); // First, for they may come at any moment.
   auto who = endpoint_->identify(key, x.peer);
+  if (auto expired = who ? status{} : endpoint_->check_expiry(key); !expired.ok())
+    return refuse_expired_key(x, expired.text);
   if (!who)
     return known.ok() || key.empty() ? refuse_key(x) : problem(known.code, known.text);
   return caller{*std::move(who), std::move(key)};
@@ -141,7 +148,10 @@ operator_calls::identify_service(const call& x) const {
   auto bytes = ask_node(endpoint_, admin::give_command{*service, check_key{*std::move(token)}},
                         {x.peer, admin::key_kind::full});
   auto reply = admin::decode_reply(bytes);
-  if (auto error = std::get_if<admin::error>(&reply->body))
+  auto error = std::get_if<admin::error>(&reply->body);
+  if (error != nullptr && error->code == ec::token_expired)
+    return refuse_expired_key(x, "the API key has expired");
+  if (error != nullptr)
     return retry_after(error->code) ? problem(error->code, error->text) : refuse_key(x);
   auto& found = std::get<facts>(reply->body);
   if ((std::get<int64_t>(found.at(1).value) & scope::webhooks) == 0)
@@ -184,8 +194,10 @@ core::http_answer operator_calls::answer(const call& x) const {
   if (auto refusal = std::get_if<core::http_answer>(&known))
     return std::move(*refusal);
   auto& by = std::get<caller>(known);
-  if (is_of_session && (x.method == "GET" || x.method == "DELETE"))
-    return answer_about_session(x, by);
+  if (is_of_session && (x.method == "GET" || x.method == "DELETE")) {
+    auto why = admin::why_not(by.who.key, admin::open_dashboard{});
+    return why.empty() ? answer_about_session(x, by) : problem(ec::forbidden, why);
+  }
   if (dev_routes_ && x.path.starts_with("dev/"))
     return by.who.key == admin::key_kind::full ? dev_routes_(x)
                                                : problem(ec::forbidden, "this needs admin.key");

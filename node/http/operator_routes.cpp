@@ -179,7 +179,9 @@ std::optional<admin::request_body> read_operator_call(const operator_call& x, ti
     path.push_back(core::decode_percent(part).value_or(""));
   if (path.empty())
     return std::nullopt;
-  auto tenant = path.front() == "webhooks" ? body.value("tenant", nlohmann::json{}) : nullptr;
+  auto tenant = path.front() == "webhooks" || path.front() == "audit-records"
+                  ? body.value("tenant", nlohmann::json{})
+                  : nullptr;
   resolve_names(path, body, names.within(tenant.is_string() ? tenant.get<std::string>() : ""));
   wire::json_asker nobody{};
   wire::json_context context{nobody};

@@ -16,6 +16,8 @@ namespace parley {
 
 namespace {
 
+constexpr auto audit_line_pattern = "time=%Y-%m-%dT%H:%M:%S.%e%z %v";
+
 struct opened_log {
   std::unique_ptr<log_queue> queue;
   std::shared_ptr<log_file> file;
@@ -27,7 +29,7 @@ struct opened_log {
     spdlog::drop(name);
     queue = std::make_unique<log_queue>(name, std::vector<spdlog::sink_ptr>{file, newest.sink()},
                                         limits::audit_lines);
-    queue->logger()->set_pattern("time=%Y-%m-%dT%H:%M:%S.%e%z %v");
+    queue->logger()->set_pattern(audit_line_pattern);
     queue->logger()->flush_on(spdlog::level::info);
     spdlog::register_logger(queue->logger());
   }
@@ -36,6 +38,7 @@ struct opened_log {
 /// A process has one of each. Opening them again moves them to another data directory.
 opened_log audit_lines;
 opened_log read_lines;
+std::shared_ptr<spdlog::logger> reads_in_log; ///< In the place of reads.log.
 
 void finish_audit_logs() {
   for (auto log : {&audit_lines, &read_lines})
@@ -45,7 +48,8 @@ void finish_audit_logs() {
 
 template <class... Values>
 void write_read(log::line<std::type_identity_t<Values>...> what, const Values&... values) {
-  (read_lines.queue ? read_lines.queue->logger().get() : spdlog::default_logger_raw())
+  auto& lines = read_lines.queue ? read_lines.queue->logger() : reads_in_log;
+  (lines ? lines.get() : spdlog::default_logger_raw())
     ->info(fmt::format(what.words, log::shown(values)...));
 }
 
@@ -62,6 +66,18 @@ status open_audit_logs(const std::filesystem::path& dir) {
   } catch (const spdlog::spdlog_ex& failed) {
     return {ec::storage_failed, failed.what()};
   }
+}
+
+/// A clone shares the thread and the outputs of the node's log, and has its own level.
+void send_audit_lines_to_log() {
+  auto lines = spdlog::default_logger_raw()->clone(audit_log);
+  lines->set_level(spdlog::level::info);
+  audit_lines.newest.sink()->set_pattern(audit_line_pattern);
+  lines->sinks().push_back(audit_lines.newest.sink());
+  spdlog::drop(audit_log);
+  spdlog::register_logger(lines);
+  reads_in_log = spdlog::default_logger_raw()->clone("reads");
+  reads_in_log->set_level(spdlog::level::info);
 }
 
 bool log_read(const core::read_line& x) {

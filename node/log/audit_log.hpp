@@ -16,11 +16,14 @@ namespace parley {
 /// oldest are let go. What was said is written before the process ends by std::quick_exit.
 status open_audit_logs(const std::filesystem::path& dir);
 
+/// Without such files, the lines of both go to the node's log, whatever its level is.
+void send_audit_lines_to_log();
+
 /// Returns false if too many lines wait for the disk. Without open_audit_logs(), the line goes to
 /// the program's own log.
 bool log_read(const core::read_line& x);
 
-/// Returns the last lines of audit.log, oldest first. From any thread.
+/// Returns the last lines of the audit log, oldest first. From any thread.
 std::vector<std::string> last_audit_lines();
 
 /// Removes the lines of days before that of `oldest`, from all files of both logs.

@@ -325,7 +325,7 @@ std::optional<int> parse_options(int argc, char** argv, node_options& out) {
   app.add_flag("--no-compression", out.no_compression,
                "Sends lists and pages uncompressed over HTTP and WebSocket");
   app.add_flag("--search", out.search,
-               "Enables full-text search of new messages; the same on all nodes of a cluster");
+               "Enables full-text search of messages; the same on all nodes of a cluster");
   app
     .add_flag("--search-prefixes", out.search_prefixes,
               "Also indexes word prefixes, so that users can search as they type; this roughly "

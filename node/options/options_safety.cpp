@@ -58,7 +58,9 @@ void add_safety_options(CLI::App& app, node_options& out) {
   add_period(app, "--keep-reports", out.keep_reports,
              "Retention period of a moderation case and its evidence after the decision; by "
              "default 30d");
-  app.add_option("--audit-days", out.audit_days, "Retention period of the audit log, in days")
+  app
+    .add_option("--audit-days", out.audit_days,
+                "Retention period of the audit trail and the audit log, in days")
     ->check(CLI::Range(uint64_t{1}, limits::retention_seconds_max / 86400))
     ->capture_default_str();
   app

@@ -27,7 +27,8 @@ void forget_backups(operations& x) {
   x = {.operators = std::move(x.operators),
        .schedule = std::move(x.schedule),
        .takeover = std::move(x.takeover),
-       .unreviewed = std::move(x.unreviewed)};
+       .unreviewed = std::move(x.unreviewed),
+       .unrepeated = std::move(x.unrepeated)};
 }
 
 status change_service(const row_view& rows, effect& out,

@@ -5,6 +5,7 @@
 #include "persistence/mount_check.hpp"
 #include "persistence/open_file.hpp"
 #include "schema/identity.hpp"
+#include "schema/keys.hpp"
 #include "schema/limits/files.hpp"
 
 #include <algorithm>
@@ -212,6 +213,25 @@ void file_store::drop_uploads(wall_time before) {
     });
     fs::remove(user, error); // If nothing is left.
   });
+}
+
+std::vector<user_id> file_store::uploaders() const {
+  std::vector<user_id> result;
+  for_each_in(root_ / "uploads", [&](const fs::path& path) {
+    if (auto name = from_hex(path.filename().string()); name && name->size() == sizeof(user_id))
+      result.push_back(keys::user_at_end(cipher_ ? cipher_->show_name(*name) : *name));
+  });
+  return result;
+}
+
+status file_store::erase_uploads_of(user_id user) {
+  auto directory = upload_path({user, {}}).parent_path();
+  begun_.erase(user);
+  std::error_code error;
+  fs::remove_all(directory, error);
+  return error ? status{ec::storage_failed,
+                        "cannot remove " + directory.string() + ": " + error.message()}
+               : sync_directory(directory.parent_path());
 }
 
 // -- contents -----------------------------------------------------------------------

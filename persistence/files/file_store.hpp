@@ -126,6 +126,12 @@ public:
     return kept_.use_count() > 1;
   }
 
+  /// Returns the users who have uploads here.
+  std::vector<user_id> uploaders() const;
+
+  /// Removes all uploads of a user, durably. Their contents stay.
+  status erase_uploads_of(user_id user);
+
   /// Drops uploads for which nothing came since `before`.
   void drop_uploads(wall_time before);
 

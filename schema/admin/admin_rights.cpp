@@ -1,5 +1,6 @@
 #include "schema/admin/admin_rights.hpp"
 
+#include "schema/admin/admin_table.hpp"
 #include "schema/admin/admin_words.hpp"
 
 #include <array>
@@ -8,21 +9,18 @@ namespace parley::admin {
 
 namespace {
 
-bool is_for_moderators(const request_body& x) {
-  if (auto erasure = std::get_if<ask_erasure>(&x))
-    return erasure->purge == 0;
+std::string_view why_not_viewer(const request_body& x, rights::key_set allowed) {
+  if (allowed == rights::moderators)
+    return "cases need moderator.key or admin.key";
+  if (allowed == rights::webhook_keys)
+    return "webhooks need admin.key";
+  if (std::holds_alternative<ask_log>(x) || std::holds_alternative<ask_audit>(x))
+    return "reading logs requires admin.key";
   auto given = std::get_if<give_command>(&x);
-  return given != nullptr
-         && is_any<list_cases, show_case, read_case_file, decide_case>(given->what);
-}
-
-bool is_for_nodes(const request_body& x) {
-  auto given = std::get_if<give_command>(&x);
-  auto change = given != nullptr ? std::get_if<change_operations>(&given->what) : nullptr;
-  return std::holds_alternative<backup_step>(x)
-         || (given != nullptr && is_any<revoke_access, suspend_tenant>(given->what))
-         || (change != nullptr && change->what > change_operations::verb::schedule
-             && change->what != change_operations::verb::take_over);
+  if (given != nullptr
+      && is_any<change_push, show_push, test_push, show_setup, explain_delivery>(given->what))
+    return "push notifications need admin.key";
+  return word_of(x).empty() ? "this needs admin.key" : "this key is read-only";
 }
 
 } // namespace
@@ -42,27 +40,17 @@ std::string_view word_of(key_kind x) {
 std::string_view why_not(key_kind key, const request_body& x) {
   if (key > key_kind::node)
     return "this node does not know the kind of this key";
-  if (key != key_kind::node && is_for_nodes(x))
+  auto& rule = rights::rule_for(x);
+  auto allowed = word_of(x).empty() ? rule.reads : rule.orders;
+  if ((allowed & rights::set_of(key)) != 0)
+    return {};
+  if (allowed == rights::nodes)
     return "this request is internal to the cluster's nodes";
-  if (key != key_kind::api
-      && (std::holds_alternative<at_nodes>(x) || std::holds_alternative<open_dashboard>(x)))
-    return {}; // Each request that follows is checked.
-  if (key == key_kind::viewer && std::holds_alternative<ask_log>(x))
-    return "reading logs requires admin.key";
-  if (key == key_kind::moderator && !is_for_moderators(x))
+  if (key == key_kind::moderator)
     return "this key can only read and decide moderation cases";
-  auto given = std::get_if<give_command>(&x);
-  auto of_webhooks = given != nullptr && is_of_webhooks(given->what);
-  if (key == key_kind::api && !of_webhooks)
+  if (key == key_kind::api)
     return "on this port, an API key can only manage webhooks";
-  if (key == key_kind::viewer && of_webhooks) // A URL may be a secret, and a listener gets texts.
-    return "webhooks need admin.key";
-  if (key == key_kind::viewer && given != nullptr
-      && is_any<change_push, show_push, test_push, show_setup, explain_delivery>(given->what))
-    return "push notifications need admin.key";
-  if (key == key_kind::viewer && !word_of(x).empty())
-    return is_for_moderators(x) ? "cases need moderator.key or admin.key" : "this key is read-only";
-  return {};
+  return why_not_viewer(x, allowed);
 }
 
 } // namespace parley::admin

@@ -13,7 +13,7 @@ key_kind kind_of(operator_role x);
 /// As the audit log has it.
 std::string_view word_of(key_kind x);
 
-/// Why this key may not ask that; empty if it may.
+/// Why this key may not ask that; empty if admin_table.hpp allows it.
 std::string_view why_not(key_kind key, const request_body& x);
 
 } // namespace parley::admin

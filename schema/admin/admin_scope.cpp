@@ -25,7 +25,7 @@ bool is_about_the_node(const request_body& x) {
            || backup->what == cluster_backup::verb::cancel;
   if (auto list = std::get_if<list_entries>(&x))
     return list->what == list_entries::kind::tenant_traffic
-           || list->what == list_entries::kind::stalls;
+           || list->what == list_entries::kind::stalls || list->what == list_entries::kind::jobs;
   if (auto backup = std::get_if<make_backup>(&x))
     return backup->directory.empty();
   return is_one_of<ask_status, ask_cluster, list_workers, ask_figures, follow, stop_following,

@@ -112,12 +112,13 @@ struct order_of {
   }
 
   std::string_view operator()(const cluster_backup& x) const {
-    constexpr std::array<std::string_view, 6> words{"",
+    constexpr std::array<std::string_view, 7> words{"",
                                                     "cluster-backup",
                                                     "verify-backup",
                                                     "cancel-backup",
                                                     "revoke-revived-access",
-                                                    "keep-revived-access"};
+                                                    "keep-revived-access",
+                                                    "repeat-erasures"};
     auto at = static_cast<size_t>(x.what);
     return words[at < words.size() ? at : 1];
   }
@@ -188,9 +189,11 @@ std::string_view look_of(const request_body& x) {
   if (std::holds_alternative<ask_way>(x))
     return "trace";
   if (auto list = std::get_if<list_entries>(&x))
-    return list->what == list_entries::kind::stalls ? "" : "list";
+    return list->what >= list_entries::kind::stalls ? "" : "list";
   if (std::holds_alternative<open_dashboard>(x))
     return "dashboard";
+  if (auto audit = std::get_if<ask_audit>(&x))
+    return audit->page.empty() ? "read-audit" : "";
   auto given = std::get_if<give_command>(&x);
   if (given != nullptr && is_any<explain_delivery>(given->what))
     return "trace";

@@ -25,6 +25,13 @@ std::string why_no_tenant(std::string_view text) {
                                   + std::to_string(limits::tenant_bytes) + " bytes of UTF-8";
 }
 
+std::optional<user_id> id_of_user(std::string_view resolved) {
+  if (resolved.starts_with(app_id_mark))
+    return parse_hex<user_id>(resolved.substr(app_id_mark.size()));
+  auto name = normalize_name(resolved.substr(resolved.starts_with('@') ? 1 : 0));
+  return name ? std::optional{user_of(*name)} : std::nullopt;
+}
+
 operator_names operator_names::within(std::string_view tenant) const {
   auto result = *this;
   result.tenant_ = tenant;

@@ -48,4 +48,7 @@ std::string why_no_tenant(std::string_view text);
 /// Returns the name in an inbox's answer to a resolve_name.
 std::string name_in(const facts& answer);
 
+/// Returns the id for a result of operator_names::user(), or nothing if it is no name or id.
+std::optional<user_id> id_of_user(std::string_view resolved);
+
 } // namespace parley::admin

@@ -16,7 +16,8 @@ void write_next_page(json_writer& out, const conversations_page& x) {
     return;
   auto& last = x.conversations.back();
   write_value(out, "next",
-              in_hex(last.id) + "." + std::to_string(last.active) + (last.pinned ? ".1" : ".0"));
+              list_page_text(last.id, x.by_sort_time ? last.sort_time : last.active, last.pinned,
+                             x.by_sort_time));
 }
 
 void write_next_page(json_writer& out, const members_page& x) {

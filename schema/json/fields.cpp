@@ -339,6 +339,10 @@ void fields::read(std::string_view name, const json_token& x, std::vector<conver
   read_items(name, x, out);
 }
 
+void fields::read(std::string_view name, const json_token& x, std::vector<user_id>& out) {
+  read_items(name, x, out);
+}
+
 std::string_view user_in(fields& in, std::string_view field) {
   auto name = in.get<std::string_view>(field);
   if (name.starts_with('@'))

@@ -128,6 +128,7 @@ private:
   void read(std::string_view name, const json_token& x, conversation_id& out);
   void read(std::string_view name, const json_token& x, user_id& out);
   void read(std::string_view name, const json_token& x, std::vector<conversation_id>& out);
+  void read(std::string_view name, const json_token& x, std::vector<user_id>& out);
   void read(std::string_view name, const json_token& x, device_id& out);
   void read(std::string_view name, const json_token& x, std::vector<std::string_view>& out);
   void read(std::string_view name, const json_token& x, std::vector<uint64_t>& out);

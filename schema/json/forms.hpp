@@ -227,4 +227,12 @@ void read_file_address(fields& in, sealed_file& x);
 void write_file_address(json_writer& out, const thumbnail& x);
 void read_file_address(fields& in, thumbnail& x);
 
+/// Returns the `page` behind a row of a list: "ID.TIME.FLAGS", with 1 for pinned and 2 for a time
+/// that is a sort time.
+inline std::string list_page_text(conversation_id id, time_us time, bool pinned,
+                                  bool by_sort_time) {
+  return in_hex(id) + "." + std::to_string(time) + "."
+         + std::to_string((pinned ? 1 : 0) + (by_sort_time ? 2 : 0));
+}
+
 } // namespace parley::wire

@@ -159,11 +159,10 @@ void read_link_change(fields& in, change_links& x) {
 void write_list_place(json_writer& out, const list_conversations& x) {
   write_value(out, "which", name_of(x.which));
   if (x.after)
-    write_value(out, "page",
-                in_hex(x.after) + "." + std::to_string(x.active) + (x.pinned ? ".1" : ".0"));
+    write_value(out, "page", list_page_text(x.after, x.active, x.pinned, x.by_sort_time));
 }
 
-/// `page` is what the answer before called `next`: "ID.ACTIVE.PINNED".
+/// `page` is what the answer before called `next`: see list_page_text(). It decides the order.
 void read_list_place(fields& in, list_conversations& x) {
   x.which = in.get("which", conversation_list::shown);
   auto page = in.get<std::string_view>("page");
@@ -176,7 +175,9 @@ void read_list_place(fields& in, list_conversations& x) {
   if (whole) {
     auto end = page.data() + pinned;
     whole = std::from_chars(page.data() + active + 1, end, x.active).ptr == end;
-    x.pinned = page.substr(pinned + 1) == "1";
+    auto flags = page.substr(pinned + 1);
+    x.pinned = flags == "1" || flags == "3";
+    x.by_sort_time = flags == "2" || flags == "3";
   }
   if (!whole)
     in.refuse("page", "the 'next' of an answer");

@@ -79,7 +79,20 @@ inline constexpr auto read_logged_every = 10min;
 /// all, and writes them again.
 inline constexpr size_t read_lines_known = 100'000;
 
-/// Days for which lines stay in the audit log by default, and how often older ones are removed.
+/// The records in a page of the audit trail. Each shard is read for as many.
+inline constexpr uint32_t audit_page_records = 100;
+
+/// The records that one page reads in search of those about one user.
+inline constexpr uint32_t audit_records_searched = 4096;
+
+/// A command that changes no rows waits so long for its audit record, and then answers without it.
+inline constexpr auto audit_record_within = 1s;
+
+/// How often a shard looks for expired audit records, and for API keys that expire.
+inline constexpr auto expiry_sweep_every = 15min;
+
+/// Days for which the audit trail and the audit log are kept by default, and how often older lines
+/// are removed from the log.
 inline constexpr unsigned audit_days = 365;
 inline constexpr auto audit_expire_every = 1h;
 

@@ -50,7 +50,7 @@ inline constexpr auto sockets_may_wait = 100ms;
 inline constexpr auto overload_pause_min = 1000ms;
 inline constexpr auto overload_pause_max = 2000ms;
 
-/// A refusal costs about half as much as a message. So connections with many requests pause longer,
+/// Refusals cost CPU time too. So connections with many requests pause longer,
 /// up to this time, while the node refuses more than this many requests for each that it answers.
 inline constexpr auto longest_overload_pause = 30s;
 inline constexpr double refusals_per_answer = 0.25;

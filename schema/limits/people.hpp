@@ -35,6 +35,24 @@ inline constexpr auto online_noted_every = 30min;
 /// inbox has them all in memory.
 inline constexpr size_t contacts_per_user = 5'000;
 
+/// From this many rows on, a user's contacts have an index. Fewer rows are read directly.
+inline constexpr size_t contacts_indexed_from = 64;
+
+/// A connection remembers that it has got the profiles of so many users. Then it forgets all.
+inline constexpr size_t profiles_per_connection = 1024;
+
+/// A shard collects changed profiles for this long, or for `profile_changes_per_inbox` for each
+/// inbox that is awake if that is longer. So telling the inboxes has a bounded cost.
+inline constexpr auto profile_changes_delay = 1s;
+inline constexpr auto profile_changes_per_inbox = 5ms;
+
+/// A shard collects at most so many changed profiles at a time. Clients see further ones when they
+/// next ask for them.
+inline constexpr size_t profile_changes = 16'384;
+
+/// Changed profiles in one push. So many of the largest size fit into `page_bytes`.
+inline constexpr size_t profiles_per_push = 64;
+
 /// Open requests of a user to be a contact, and of others to them: nobody looks
 /// through more, and whoever asks a crowd is one who annoys it.
 inline constexpr size_t contact_requests = 256;

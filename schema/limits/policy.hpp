@@ -35,9 +35,6 @@ inline constexpr auto tenant_deletion_after_takeover = 24h;
 /// A suspension or a deletion orders so many users or conversations at a time.
 inline constexpr size_t tenant_job_page = 64;
 
-/// It looks so often whether they have done their part.
-inline constexpr auto tenant_job_looks_every = 50ms;
-
 /// Changes of usage are written in rows of their own, and added up one period after theirs has
 /// ended.
 inline constexpr auto usage_period = 15min;
@@ -87,5 +84,8 @@ inline constexpr size_t word_list_bytes = 120 << 10;
 
 /// The longest entry of a word list.
 inline constexpr size_t listed_word_bytes = 128;
+
+/// The error for a word list names its bad entries in so many bytes, and counts the rest.
+inline constexpr size_t word_list_error_bytes = 16 << 10;
 
 } // namespace parley::limits

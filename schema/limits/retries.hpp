@@ -11,6 +11,9 @@ using namespace std::chrono_literals;
 /// The share by which a pause before a retry varies at random, so that clients spread out.
 inline constexpr double retry_jitter = 0.2;
 
+/// A push provider's `Retry-After` holds a device's notifications back for at most this time.
+inline constexpr auto push_retry_after_max = 1h;
+
 /// Each throttled request lowers the limit of requests in flight by this many, and each accepted
 /// one raises it by one. So the limit falls if more than a third are throttled.
 inline constexpr unsigned throttled_request_cost = 2;

@@ -55,6 +55,15 @@ inline constexpr auto retention_sweep_every = 1h;
 inline constexpr size_t retention_page = 256;
 inline constexpr auto retention_page_every = 1s;
 
+/// When search is turned on, a shard reads so many conversations this often, and has so many of
+/// them index their earlier messages at a time.
+inline constexpr size_t search_sweep_page = 64;
+inline constexpr auto search_sweep_every = 250ms;
+inline constexpr size_t search_sweep_rooms = 4;
+
+/// After so many reads it goes on past a conversation, which then is large or cannot be read.
+inline constexpr unsigned search_sweep_waits = 40;
+
 /// A broadcast goes to so many users at a time, and that this often: 5,000 a second.
 /// Their chats and inboxes are awake for ten seconds, at some 4 KB each.
 inline constexpr size_t broadcast_page = 256;

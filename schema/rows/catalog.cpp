@@ -1,4 +1,5 @@
 #include "schema/rows/catalog.hpp"
+#include "schema/rows/row_kinds.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -9,7 +10,8 @@ namespace {
 
 key prefix_of(shard_id shard, topic of, time_us time = 0) {
   auto result = complete(shard).byte(static_cast<uint8_t>(of));
-  return of == topic::due ? result.number(static_cast<uint64_t>(time)) : result;
+  return of == topic::due || of == topic::key_expiry ? result.number(static_cast<uint64_t>(time))
+                                                     : result;
 }
 
 /// Covers each reason of core::retention_sweep, except `due` and the deployment's own limits.
@@ -32,7 +34,7 @@ entries decode_entries(std::string_view value) {
 } // namespace
 
 key complete(shard_id shard) {
-  return key{}.byte(shard.value).byte('_');
+  return key{}.byte(shard.value).byte(row_kinds::kind{"catalog"}.byte);
 }
 
 key_range entries_behind(shard_id shard, topic of, user_id after) {
@@ -45,23 +47,37 @@ key_range due_entries(shard_id shard, time_us now) {
   return {prefix_of(shard, topic::due), prefix_of(shard, topic::due, now + 1)};
 }
 
+key_range key_expiries(shard_id shard) {
+  return {prefix_of(shard, topic::key_expiry), prefix_of(shard, topic::key_expiry, INT64_MAX)};
+}
+
+time_us time_of(const key& entry) {
+  auto at = entry.bytes();
+  return static_cast<time_us>(keys::seq_at_end(at.substr(0, at.size() - sizeof(user_id))));
+}
+
 key row_of(const key& entry) {
   auto at = entry.bytes();
   auto of = static_cast<topic>(at[2]);
-  return of == topic::users || of == topic::services
+  return of == topic::users || of == topic::services || of == topic::key_expiry
            ? keys::account(keys::user_at_end(at))
            : keys::conversation(keys::conversation_at_end(at));
 }
 
 std::vector<key> entries_of(std::string_view row_key, std::string_view value) {
-  auto found = row_key[1] == 'a' ? decode_entries<record::account>(value)
-                                 : decode_entries<record::conversation>(value);
+  auto found = row_kinds::kind{"account"}.has(row_key)
+                 ? decode_entries<record::account>(value)
+                 : decode_entries<record::conversation>(value);
   return found.keys(keys::user_at_end(row_key));
 }
 
 entries::entries(const record::account& x) {
   set(topic::users, x.tenant.empty());
   set(topic::services, x.role == record::role::service);
+  for (auto& each : x.keys)
+    if (each.expires != 0 && (due_ == 0 || each.expires < due_))
+      due_ = each.expires;
+  set(topic::key_expiry, due_ != 0);
 }
 
 entries::entries(const record::conversation& x) {

@@ -13,20 +13,32 @@ namespace parley::catalog {
 
 /// DO NOT CHANGE: it is on disk.
 enum class topic : uint8_t {
-  users,     ///< Of no tenant.
-  rooms,     ///< Of no tenant.
-  chats,     ///< Of no tenant.
-  services,  ///< Of any tenant or none.
-  all_rooms, ///< Of any tenant or none.
-  due,       ///< Conversations that the retention sweep reads from the entry's time on.
+  users,      ///< Of no tenant.
+  rooms,      ///< Of no tenant.
+  chats,      ///< Of no tenant.
+  services,   ///< Of any tenant or none.
+  all_rooms,  ///< Of any tenant or none.
+  due,        ///< Conversations that the retention sweep reads from the entry's time on.
+  key_expiry, ///< Services with an API key that expires, by the earliest such time.
 };
 
+/// Its Counter is the version of the indexes that are complete.
 key complete(shard_id shard);
 
-/// The entries of a topic other than `due`, behind the id `after`.
+/// Returns the version that a shard's indexes need in this format: 2 adds keys::file_index().
+constexpr uint64_t version_in(uint16_t format) noexcept {
+  return format >= record::format_with_jobs ? 2 : 1;
+}
+
+/// The entries of a topic without a time, behind the id `after`.
 key_range entries_behind(shard_id shard, topic of, user_id after);
 
 key_range due_entries(shard_id shard, time_us now);
+
+key_range key_expiries(shard_id shard);
+
+/// Returns the time of an entry of `due` or `key_expiry`.
+time_us time_of(const key& entry);
 
 /// Returns the key of the account or conversation that an entry names.
 key row_of(const key& entry);
@@ -49,7 +61,7 @@ public:
 private:
   void set(topic of, bool yes);
 
-  time_us due_ = 0;
+  time_us due_ = 0;    ///< Also the time of a service's `key_expiry`.
   uint8_t topics_ = 0; ///< A bit for each.
 };
 

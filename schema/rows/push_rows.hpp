@@ -25,7 +25,8 @@ struct push_token {
   std::string message_words{}; ///< These three are empty for English.
   std::string deleted_words{};
   std::string call_words{};
-  time_us since = 0; ///< When it was last set.
+  time_us since = 0;            ///< When it was last set.
+  bool thread_mentions = false; ///< They count in the badge.
 
   friend bool operator==(const push_token&, const push_token&) = default;
 };
@@ -110,6 +111,7 @@ struct alerted {
   bool uncounted = false; ///< The user got a first token at `changed`; older messages only count.
   seq_t accepted = 0;     ///< The last message whose notification a provider has accepted.
   std::string failure{};  ///< Why the last attempt for `shown` has failed.
+  uint32_t thread_share = 0; ///< Its mentions in thread-only replies.
 };
 
 frame encode(const push_user& x);

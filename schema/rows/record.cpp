@@ -1,6 +1,7 @@
 #include "schema/record.hpp"
 
 #include "schema/record.mapping.hpp"
+#include "schema/rows/public_account.hpp"
 
 #include <algorithm>
 #include <array>
@@ -80,6 +81,19 @@ void put_refused(ClientId::Builder out, const client_id& x) {
 
 // -- rows -------------------------------------------------------------------------------------
 
+std::optional<account> decode_public_account(std::string_view bytes) {
+  return with_root<schema::Account>(bytes, [](schema::Account::Reader in) {
+    std::optional<account> x{std::in_place};
+    x->closed = in.getClosed();
+    x->profile.avatar_trusted = in.getAvatarTrusted();
+    if (!mapping::get(in.getName(), x->name) || !mapping::get(in.getRole(), x->role)
+        || !mapping::get(in.getTenant(), x->tenant) || !schema::get_profile(in, *x)
+        || !mapping::get(in.getSubject(), x->subject) || !mapping::get(in.getData(), x->data))
+      x.reset();
+    return x;
+  });
+}
+
 #define PARLEY_ROW(plain, Root) \
   frame encode(const plain& x) { \
     return mapping::encode<schema::Root>(x); \
@@ -90,12 +104,15 @@ void put_refused(ClientId::Builder out, const client_id& x) {
   }
 
 PARLEY_ROW(account, Account)
+PARLEY_ROW(audit, Audit)
 PARLEY_ROW(contact, Contact)
+PARLEY_ROW(contact_index, ContactIndex)
 PARLEY_ROW(conversation, Conversation)
 PARLEY_ROW(cursor, Cursor)
 PARLEY_ROW(evidence, Evidence)
 PARLEY_ROW(file_usage, FileUsage)
 PARLEY_ROW(erasure, Erasure)
+PARLEY_ROW(job, Job)
 PARLEY_ROW(follower, Follower)
 PARLEY_ROW(id_secret, IdSecret)
 PARLEY_ROW(term_list, TermList)

@@ -45,15 +45,20 @@ bool is_literal(std::string_view text) noexcept {
   return text == "true" || text == "false" || text == "null" || is_number(text);
 }
 
-/// Of the UTF-8 at the begin of `text`: a control character (C1) or an end of a line or
-/// paragraph. Its code, or 0.
+/// Of the UTF-8 at the begin of `text`: a control character (C1), an end of a line or
+/// paragraph, or a mark that changes the direction of text. Its code, or 0.
 unsigned hidden_code(std::string_view text) noexcept {
   auto at = [text](size_t i) { return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u; };
   if (at(0) == 0xc2 && at(1) < 0xa0)
     return at(1);
-  if (at(0) == 0xe2 && at(1) == 0x80 && (at(2) == 0xa8 || at(2) == 0xa9))
-    return 0x2000 + at(2) - 0x80;
-  return 0;
+  if (at(0) == 0xd8 && at(1) == 0x9c)
+    return 0x61c;
+  if (at(0) != 0xe2)
+    return 0;
+  auto code = 0x2000 | (at(1) & 0x3f) << 6 | (at(2) & 0x3f);
+  auto is_hidden = code == 0x200e || code == 0x200f || (code >= 0x2028 && code <= 0x202e)
+                   || (code >= 0x2066 && code <= 0x2069);
+  return is_hidden ? code : 0;
 }
 
 void add_code(std::string& out, unsigned code) {
@@ -98,7 +103,7 @@ std::string quoted(std::string_view text) {
       add_code(result, 0xfffd); // What is no character.
     else if (auto code = hidden_code(text.substr(i)); code != 0) {
       add_code(result, code);
-      i += code < 0x100 ? 1 : 2;
+      i += code < 0x800 ? 1 : 2;
     } else {
       result += c;
     }

@@ -13,8 +13,8 @@ namespace parley::logfmt {
 /// or `null`.
 bool is_plain(std::string_view text) noexcept;
 
-/// In quotes, as a JSON string without control characters or ends of lines of any kind:
-/// whoever chose it can neither break the line nor steer a terminal.
+/// In quotes, as a JSON string without control characters, marks of direction or ends of lines of
+/// any kind: whoever chose it can neither break or reorder the line, nor steer a terminal.
 std::string quoted(std::string_view text);
 
 /// The line as one JSON object with the same names. What is no such line becomes the

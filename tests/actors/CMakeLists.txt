@@ -7,8 +7,9 @@ parley_test_program(room_tests LIBS parley_room parley_persistence parley_sealin
 parley_test(room_test core/room/*.cpp core/room/*/*.cpp core/timeline/search_terms_test.cpp)
 parley_unit(room_tests more core/room/room_[l-z]*.cpp) # One unit for each of two cores.
 
-parley_test_program(inbox_tests LIBS parley_inbox parley_shard parley_persistence)
-parley_test(inbox_test core/inbox/*.cpp core/inbox/*/*.cpp core/settings/*.cpp EXCEPT /nobody/)
+parley_test_program(inbox_tests LIBS parley_inbox parley_keeper parley_shard parley_persistence)
+parley_test(inbox_test core/inbox/*.cpp core/inbox/*/*.cpp core/settings/*.cpp
+  core/jobs/*.cpp core/keeper/held_copies_test.cpp)
 
 parley_test_program(core_tests
   LIBS parley_core parley_jwt parley_push parley_replica parley_signature parley_tls OpenSSL::SSL
@@ -18,7 +19,8 @@ parley_test(core_test core/base/*.cpp core/cluster/*.cpp core/mail/*.cpp core/ne
   EXCEPT "/(replica|tls|websocket.*|jwt|key_ring|search_terms)_test")
 parley_test(file_replicator_test core/files/*.cpp)
 parley_test(replica_test core/cluster/replica_test.cpp)
-parley_test(dispatcher_test core/webhooks/*.cpp core/inbox/nobody/*.cpp http_client_test.cpp UNIT web)
+parley_test(dispatcher_test core/webhooks/*.cpp core/keeper/dispatcher_requests_test.cpp
+  http_client_test.cpp UNIT web)
 parley_test(jwt_test core/session/jwt_test.cpp core/session/key_ring_test.cpp UNIT web)
 parley_test(push_test core/push/*.cpp push_client_test.cpp UNIT web)
 parley_test(tls_test core/net/tls_test.cpp UNIT web)

@@ -39,6 +39,7 @@ struct endpoint_fixture : client_fixture {
     auto hdl = caf::io::connection_handle::from_int(static_cast<int64_t>(++connections));
     auto port = static_cast<uint16_t>(connections);
     network.provide_scribe("admin", port, hdl);
+    ++endpoint->connections; // As the listener does.
     auto spawned = system.middleman().spawn_client(admin_session, "admin", port, endpoint);
     BOOST_REQUIRE(spawned);
     last = caf::actor_cast<caf::actor>(*spawned);

@@ -201,7 +201,7 @@ struct babbler : client_fixture {
   }
 
   wire::client_body body() {
-    switch (below(114)) {
+    switch (below(135)) {
       case 0:
         return wire::hello{chance(95) ? wire::protocol_version : 7, "babbler", name()};
       case 1:
@@ -221,7 +221,7 @@ struct babbler : client_fixture {
       case 9:
         return wire::ack{{{conversation(), number()}, {conversation(), number()}}};
       case 10:
-        return wire::read{conversation(), number()};
+        return wire::read{{conversation(), number()}};
       case 11:
         return wire::list_conversations{conversation(), static_cast<uint32_t>(number()),
                                         any(wire::conversation_list::hidden)};
@@ -366,7 +366,9 @@ struct babbler : client_fixture {
         return wire::read_growing{conversation(), user_of(names[below(users)]), 1 + below(3)};
       case 53:
         return chance(50) ? wire::client_body{wire::get_room{conversation()}}
-                          : wire::resolve{chance(80) ? "id:7" : one_of(texts)};
+                          : wire::resolve{chance(40)   ? "id:7"
+                                          : chance(70) ? "key:7"
+                                                       : one_of(texts)};
       case 54:
         return wire::put_user{name(),
                               chance(50) ? "" : one_of(texts),
@@ -497,6 +499,54 @@ struct babbler : client_fixture {
         return wire::get_usage{one_of(texts), one_of(texts)};
       case 113:
         return wire::put_quotas{one_of(texts), {number(), number()}};
+      case 114:
+        return wire::get_user_deletion{{name()}};
+      case 115:
+        return wire::erase_conversation{{conversation()}};
+      case 116:
+        return wire::get_conversation_deletion{conversation()};
+      case 117:
+        return wire::erase_tenant{{one_of(texts)}};
+      case 118:
+        return wire::get_tenant_deletion{{one_of(texts)}};
+      case 119:
+        return wire::delete_case{conversation(), number()};
+      case 120:
+        return wire::schedule_tenant_deletion{one_of(texts), static_cast<uint32_t>(number())};
+      case 121:
+        return wire::cancel_tenant_deletion{{one_of(texts)}};
+      case 122:
+        return wire::deactivate_user{one_of(names)};
+      case 123:
+        return wire::reactivate_user{{one_of(names)}};
+      case 124:
+        return wire::list_audit_records{
+          .since = static_cast<time_us>(number()), .page = one_of(texts), .user = one_of(names)};
+      case 125:
+        return wire::watch{conversation()};
+      case 126:
+        return wire::unwatch{{conversation()}};
+      case 127:
+        return wire::browse_rooms{.page = one_of(texts), .limit = static_cast<uint32_t>(number())};
+      case 128:
+        return wire::issue_viewer_token{{conversation()}, static_cast<uint32_t>(number())};
+      case 129:
+        return wire::clear_live{conversation(), some_names(), static_cast<time_us>(number())};
+      case 130:
+        return wire::app_settings{any(wire::registration::closed), name(),
+                                  chance(50) ? "" : "class", any(wire::visibility::nobody),
+                                  chance(50)};
+      case 131:
+        return wire::ask_settings{};
+      case 132: // Without the first text, which serves_who_comes() sends.
+        return wire::put_app_words{any(wire::word_action::flag),
+                                   texts[1 + below(texts.size() - 1)]};
+      case 133:
+        return wire::ask_app_words{any(wire::word_action::flag)};
+      case 134:
+        return wire::room_type{.type = "class",
+                               .preset = chance(80) ? "team" : one_of(texts),
+                               .without = {chance(80) ? "watcher_role" : one_of(texts)}};
       case 89:
         return wire::change_members{.room = conversation(),
                                     .members = some_names(),
@@ -511,7 +561,8 @@ struct babbler : client_fixture {
         return wire::change_room{.room = conversation(),
                                  .what = any(wire::room_change::directory),
                                  .text = data(),
-                                 .tags = some_names()};
+                                 .tags = some_names(),
+                                 .if_changed = chance(50)};
       default:
         return wire::broadcast{number(), number(), content()};
     }

@@ -27,6 +27,7 @@ struct old_town : governed_town {
         x.titled_at = 0;
         x.titled_before.clear();
         x.noted = false;
+        x.involved_from = 0;
         all.push_back({key::from(at), record::encode(x)});
         return true;
       });

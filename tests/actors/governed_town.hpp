@@ -30,6 +30,7 @@ struct governed_town : town {
     auto port = static_cast<uint16_t>(++connections);
     line = caf::io::connection_handle::from_int(port);
     network.provide_scribe("admin", port, line);
+    ++endpoint->connections; // As the listener does.
     auto spawned = system.middleman().spawn_client(admin_session, "admin", port, endpoint);
     guests.push_back(caf::actor_cast<caf::actor>(*spawned));
     run();

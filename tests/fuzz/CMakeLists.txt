@@ -25,7 +25,8 @@ parley_unit(parley_fuzzed web ${CORE}/web/*.cpp ${CORE}/web/api/*.cpp
 parley_unit(parley_fuzzed checks ${CORE}/session/app_fields.cpp ${CORE}/session/*_check.cpp
   ${CORE}/session/request_route.cpp ${CORE}/session/reserved_names.cpp ${CORE}/mail/mail*.cpp
   ${CORE}/timeline/wide_cursor.cpp ${CORE}/access/*.cpp)
-parley_unit(parley_fuzzed words ${CORE}/policy/word_filter.cpp ${CORE}/policy/folded_letters.cpp)
+parley_unit(parley_fuzzed words ${CORE}/policy/word_filter.cpp
+  ${CORE}/policy/word_list_check.cpp ${CORE}/policy/folded_letters.cpp)
 parley_unit(parley_fuzzed pages ${CORE}/previews/page_*.cpp ${CORE}/previews/link_answer.cpp)
 parley_unit(parley_fuzzed bytes ${CORE}/net/frame_decoder.cpp ${CORE}/net/websocket.cpp
   ${PERSISTENCE}/log/log_record.cpp ${PERSISTENCE}/disk_cipher.cpp

@@ -2,16 +2,17 @@
 # that holds it to the recorded budgets (tools/checks/instructions.py). Budgets
 # are for what ./check builds: neither for sanitizers nor for a debugger.
 
+add_library(virtual_wall OBJECT virtual_wall.cpp)
+target_include_directories(virtual_wall PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_options(virtual_wall PUBLIC LINKER:--wrap=_ZNSt6chrono3_V212system_clock3nowEv)
+
 add_executable(hot_path hot_path.cpp ${CMAKE_SOURCE_DIR}/tools/client/json_texts.cpp)
-target_include_directories(hot_path PRIVATE ${CMAKE_SOURCE_DIR})
-target_link_libraries(hot_path PRIVATE parley_actors parley_allocator)
+target_link_libraries(hot_path PRIVATE parley_actors parley_allocator virtual_wall)
 set_target_properties(hot_path PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
-# The node of the growth test. It replaces std::chrono::system_clock::now.
+# The node of the growth test.
 add_executable(scripted_node scripted_node.cpp)
-target_include_directories(scripted_node PRIVATE ${CMAKE_SOURCE_DIR})
-target_link_libraries(scripted_node PRIVATE parley_actors parley_allocator)
-target_link_options(scripted_node PRIVATE LINKER:--wrap=_ZNSt6chrono3_V212system_clock3nowEv)
+target_link_libraries(scripted_node PRIVATE parley_actors parley_allocator virtual_wall)
 set_target_properties(scripted_node PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND NOT PARLEY_SANITIZE)

@@ -6,6 +6,7 @@
 #include "tests/instructions/json_socket.hpp"
 #include "tests/instructions/same_thread.hpp"
 #include "tests/instructions/worlds.hpp"
+#include "tools/client/app_requests.hpp"
 
 #include <spdlog/spdlog.h>
 
@@ -60,6 +61,8 @@ struct person {
   size_t pushed = 0;
   size_t answered = 0;
   std::unique_ptr<json_socket> json{};
+  seq_t head = 0;            ///< Of the last message that was pushed.
+  std::string list_cursor{}; ///< Of the last page of the list.
 };
 
 using buffer = caf::io::network::test_multiplexer::buffer_type;
@@ -74,6 +77,9 @@ bool has_words = false;
 
 /// Whether clients speak JSON over WebSocket.
 bool speaks_json = false;
+
+/// Whether clients make the requests of the JavaScript SDK, and mark each message as read.
+bool are_apps = false;
 
 /// Letters without a pattern, the same in every run.
 std::string some_text() {
@@ -120,7 +126,10 @@ public:
   static buffer greeting_of(person& x) {
     buffer bytes;
     append(bytes, ++x.request, wire::hello{});
-    append(bytes, ++x.request, wire::login{x.name, {}, x.token, std::exchange(x.seen, {})});
+    wire::login login{x.name, {}, x.token, std::exchange(x.seen, {})};
+    if (are_apps)
+      client::as_app::add_login_options(login);
+    append(bytes, ++x.request, std::move(login));
     return bytes;
   }
 
@@ -162,7 +171,8 @@ public:
   wire::send text_to(person& x, std::string_view peer, conversation_id room, std::string_view text,
                      bool first) {
     ++x.counter;
-    return {room, peer, x.counter, first ? 0 : x.counter - 1, {{}, text}};
+    return {
+      room, peer, x.counter, first ? 0 : x.counter - 1, {{}, text}, are_apps ? x.head + 1 : 0};
   }
 
   /// What nodes said, and what is to be acknowledged.
@@ -173,23 +183,29 @@ public:
         if (auto refusal = std::get_if<wire::error>(&decoded.body))
           throw std::runtime_error(x.name + " was refused: " + std::string{name_of(refusal->code)});
         x.answered += decoded.request != 0;
+        if (const auto* page = std::get_if<wire::conversations_page>(&decoded.body);
+            page != nullptr && !page->cursor.empty())
+          x.list_cursor = page->cursor;
         auto message = std::get_if<wire::message>(&decoded.body);
         if (message == nullptr)
           continue;
         ++x.pushed;
         if (x.seen.empty() || x.seen.back().conversation != message->conversation)
           x.seen.push_back({message->conversation, 0});
-        x.seen.back().seq = message->seq;
+        x.seen.back().seq = x.head = message->seq;
       }
   }
 
   /// Returns how many were told something.
-  void acknowledge() {
+  void acknowledge(bool marks = are_apps) {
     std::vector<std::pair<person*, buffer>> acks;
     for (auto& x : people_)
       if (!x.seen.empty()) {
         acks.emplace_back(&x, buffer{});
-        append(acks.back().second, 0, wire::ack{std::exchange(x.seen, {})});
+        auto seen = std::exchange(x.seen, {});
+        append(acks.back().second, 0, wire::ack{seen});
+        for (const auto& last : marks ? seen : std::vector<wire::cursor>{})
+          append(acks.back().second, ++x.request, client::as_app::mark(last));
       }
     counted here;
     for (auto& [who, bytes] : acks)
@@ -362,7 +378,7 @@ size_t room(size_t members, size_t rounds) {
     all.say(*owner, bytes);
     where.pass(3s);
     all.listen();
-    all.acknowledge();
+    all.acknowledge(false);
   }
   auto id = room_conversation(user_of(owner->name), device_id{1}, 1);
   constexpr size_t writers = 4;
@@ -382,7 +398,12 @@ size_t room(size_t members, size_t rounds) {
     all.listen();
     expect(all.pushed() - before == writers * (members - 1), "all members were told");
     all.acknowledge();
-    where.pass(50ms); // What happens once a second whatever the rate does not count.
+    if (are_apps) {
+      counted here; // Read marks wait for a sync.
+      where.pass(limits::row_updates_every + 50ms);
+    } else {
+      where.pass(50ms); // What happens once a second whatever the rate does not count.
+    }
     all.listen();
   };
   for (size_t i = 0; i < 4; ++i)
@@ -428,7 +449,45 @@ size_t direct_in_json() {
   return direct<one_node>(32, 1, 20);
 }
 
-/// Apps log in over JSON, and read a list of 50 unread chats and a page of 30 messages.
+/// The users of 32 pairs take turns, each a row update's pause after the other.
+size_t app_turns() {
+  constexpr size_t turns = 20;
+  speaks_json = are_apps = true;
+  one_node where;
+  crowd all{where, 64};
+  all.everybody_logs_in();
+  for (size_t turn = 0; turn < 2 * turns; ++turn) {
+    if (turn == turns)
+      warm_up_is_over();
+    for (auto i = turn % 2; i < all.size(); i += 2) {
+      buffer bytes;
+      append(bytes, ++all[i].request, all.text_to(all[i], all[i ^ 1U].name, {}, some_text(), true));
+      counted here;
+      all.say(all[i], bytes);
+    }
+    {
+      counted here;
+      where.run();
+    }
+    all.listen();
+    all.acknowledge();
+    {
+      counted here;
+      where.pass(limits::row_updates_every + 50ms);
+    }
+    all.listen();
+  }
+  expect(all.pushed() == turns * all.size(), "everything was delivered");
+  return turns * all.size() / 2;
+}
+
+size_t app_room() {
+  speaks_json = are_apps = true;
+  return room(1000, 3);
+}
+
+/// Clients log in over JSON, and read a list of 50 unread chats and a page of 30 messages. Apps
+/// have that list in their caches, so they read its changes and renew its profiles.
 size_t app_start(size_t count) {
   constexpr uint32_t chats = 50;
   constexpr uint32_t page = 30;
@@ -445,10 +504,11 @@ size_t app_start(size_t count) {
       where.run();
     }
     all.listen();
-    all.acknowledge();
+    all.acknowledge(false);
     buffer bytes;
     append(bytes, ++all[reader].request,
-           wire::list_conversations{{}, 1, wire::conversation_list::shown});
+           are_apps ? client::as_app::changes({})
+                    : wire::list_conversations{{}, 1, wire::conversation_list::shown});
     all.say(all[reader], bytes);
     where.pass(1s);
   }
@@ -460,8 +520,17 @@ size_t app_start(size_t count) {
     all.connect(x);
     auto bytes = crowd::greeting_of(x);
     auto chat = direct_conversation(user_of(x.name), user_of(all[0].name));
-    append(bytes, ++x.request, wire::list_conversations{{}, chats, wire::conversation_list::shown});
-    append(bytes, ++x.request, wire::read_history{chat, 0, 0, page, true});
+    if (are_apps) {
+      wire::ask_people peers;
+      for (size_t i = 0; i < client::as_app::rows_per_page; ++i)
+        peers.names.push_back(all[i].name);
+      append(bytes, ++x.request, client::as_app::changes(x.list_cursor));
+      append(bytes, ++x.request, std::move(peers));
+    } else {
+      append(bytes, ++x.request,
+             wire::list_conversations{{}, chats, wire::conversation_list::shown});
+      append(bytes, ++x.request, wire::read_history{chat, 0, 0, page, true});
+    }
     x.answered = 0;
     {
       counted here;
@@ -472,6 +541,11 @@ size_t app_start(size_t count) {
     expect(x.answered == 4 && x.pushed == chats + page, "the app has its list and its page");
   }
   return count;
+}
+
+size_t app_start_with_cache() {
+  are_apps = true;
+  return app_start(8);
 }
 
 struct workload {
@@ -491,6 +565,9 @@ const workload workloads[] = {
   {"room", [] { return room(1000, 3); }},
   {"login", [] { return login(64); }},
   {"start", [] { return app_start(8); }},
+  {"sdk-turns", app_turns},
+  {"sdk-room", app_room},
+  {"sdk-start", app_start_with_cache},
   {"replicated-1", [] { return direct<three_nodes>(32, 1, 20); }},
   {"replicated-16", [] { return direct<three_nodes>(32, 16, 20); }},
   {"replicated-steady", [] { return steady<three_nodes>(true); }},

@@ -2,6 +2,7 @@
 #include "schema/limits/logins.hpp"
 #include "schema/tenants.hpp"
 #include "tests/actors/client_fixture.hpp"
+#include "tests/instructions/virtual_wall.hpp"
 #include "tests/support/spawn_lambda.hpp"
 
 #include <spdlog/spdlog.h>
@@ -33,8 +34,6 @@ using namespace std::chrono_literals;
 
 /// The timers of the node fire at such steps.
 constexpr auto time_step = 50ms;
-
-std::chrono::microseconds virtual_wall = 1'800'000'000s;
 
 class scripted_node {
 public:
@@ -179,15 +178,6 @@ private:
 };
 
 } // namespace
-
-/// The linker puts it in the place of std::chrono::system_clock::now, so that no result depends on
-/// the speed of the machine.
-std::chrono::system_clock::time_point
-virtual_system_clock() asm("__wrap__ZNSt6chrono3_V212system_clock3nowEv");
-
-std::chrono::system_clock::time_point virtual_system_clock() {
-  return std::chrono::system_clock::time_point{virtual_wall};
-}
 
 } // namespace parley::instructions
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/actors/client_fixture.hpp"
+#include "tests/instructions/virtual_wall.hpp"
 #include "tests/support/temp_dir.hpp"
 
 #include "actors/cluster/peer.hpp"
@@ -68,6 +69,7 @@ public:
   }
 
   void pass(std::chrono::milliseconds time) override {
+    virtual_wall += time;
     node_.pass(time);
   }
 
@@ -182,6 +184,7 @@ public:
   }
 
   void pass(std::chrono::milliseconds time) override {
+    virtual_wall += time;
     for (auto& x : members_)
       x->scheduler.advance_time(time);
     run();

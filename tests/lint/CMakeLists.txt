@@ -8,4 +8,4 @@ parley_check(lint_cpp LABEL lint COMMAND ${CHECKS}/clang_tidy.py NEEDS parley_ge
 foreach(KIND python shell openapi typescript python_sdk kotlin workflows)
   parley_check(lint_${KIND} LABEL lint COMMAND ${CHECKS}/scripts.sh ${KIND} TIMEOUT 1200)
 endforeach()
-parley_check(lint_registries LABEL lint COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/registries.py)
+parley_check(lint_registries LABEL lint COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/registries.py)

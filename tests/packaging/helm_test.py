@@ -79,6 +79,17 @@ class Chart(unittest.TestCase):
         self.assertEqual(self.pod_of(made)["spec"]["serviceAccountName"], "mine")
         self.assertNotIn(("ServiceAccount", "mine"), made)
 
+    def test_gateways_get_a_route_to_the_clients_port_in_place_of_the_ingress(self):
+        gateways = [{"name": "public", "namespace": "gateways"}]
+        made = self.render("chat", gateways=gateways, ingress={"host": "talk.example.org"})
+        self.assertNotIn(("Ingress", "chat"), made)
+        port, = (x["port"] for x in made["Service", "chat"]["spec"]["ports"]
+                 if x["name"] == "clients")
+        self.assertEqual(made["HTTPRoute", "chat"]["spec"], {
+            "parentRefs": gateways, "hostnames": ["talk.example.org"],
+            "rules": [{"backendRefs": [{"name": "chat", "port": port}],
+                       "timeouts": {"request": "0s"}}]})
+
     def test_the_ingress_has_the_settings_of_the_manuals_nginx(self):
         nginx = dict(re.findall(r"(\w+) (\w+?)s?;", (ROOT / "docs/proxies/nginx.conf").read_text()))
         self.assertEqual(self.render("chat")["Ingress", "chat"]["metadata"]["annotations"], {

@@ -6,10 +6,11 @@
 set -eu
 release=$(realpath "${1:?names no folder}")
 cd "$(dirname "$0")/../.."
-if [ "$(uname -m)" != x86_64 ] || ! command -v micromamba >/dev/null; then
-  echo "old_glibc: skipped, because it needs amd64 and micromamba"
+if [ "$(uname -m)" != x86_64 ]; then
+  echo "old_glibc: skipped, because it needs amd64"
   exit 0
 fi
+command -v micromamba >/dev/null || { echo "old_glibc: install micromamba" >&2 && exit 1; }
 
 tools=$PWD/build-roots/glibc-2.34
 [ -d "$tools" ] || micromamba create --yes --quiet --prefix "$tools" --override-channels \

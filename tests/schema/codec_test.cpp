@@ -387,11 +387,11 @@ BOOST_AUTO_TEST_CASE(an_error_carries_its_advice) {
 }
 
 BOOST_AUTO_TEST_CASE(a_newer_request_is_unknown_and_keeps_its_id) {
-  auto request = with_tag(wire::encode(wire::client_frame{7, wire::ping{}}), 127);
+  auto request = with_tag(wire::encode(wire::client_frame{7, wire::ping{}}), '\xfa');
   auto x = wire::decode_client(request);
   BOOST_REQUIRE(x);
   BOOST_TEST(x->request == 7u);
-  BOOST_TEST(std::get<wire::unknown>(x->body).which == 127u);
+  BOOST_TEST(std::get<wire::unknown>(x->body).which == 250u);
   auto answer = with_tag(wire::encode_answer(8, wire::pong{}), 127);
   auto y = wire::decode_server(answer);
   BOOST_REQUIRE(y);

@@ -27,6 +27,16 @@ public:
   /// Sends the next request, if none is waiting for its answer.
   void advance();
 
+  /// Only the client whose request waits for its answer connects and repeats.
+  void look_after_sender() {
+    if (is_asking_)
+      steps_.front().by().look_after();
+  }
+
+  bool has_failed() const noexcept {
+    return !failures_.empty();
+  }
+
   bool is_done() const noexcept {
     return steps_.empty() && !is_asking_;
   }

@@ -1,5 +1,6 @@
 #include "tests/simulation/schools.hpp"
 
+#include "schema/rows/row_kinds.hpp"
 #include "schema/tenants.hpp"
 
 namespace parley::simulation {
@@ -105,14 +106,16 @@ void schools::plan_deletion() {
 
 std::string schools::traces_in(const store& disk) const {
   std::string why;
-  auto tombstone = keys::tenant_tombstone(tenant_owner(gone_.name)); // It stays on purpose.
+  auto owner = tenant_owner(gone_.name);
   (void)disk.scan({key{}.byte(0), key{}.byte(shard_count)}, [&](auto at, auto value) {
-    if (at == tombstone.bytes())
-      return true;
+    if (key::from(at) == keys::tenant_tombstone(owner)
+        || key::from(at) == keys::erasure_receipt(owner))
+      return true; // They stay on purpose.
     auto is_in_key = [at](const std::string& id) { return at.find(id) != std::string_view::npos; };
     auto is_in_row = [value](const std::string& text) { return has_text(value, text); };
-    if (std::ranges::any_of(ids_, is_in_key) || is_in_row(gone_.name)
-        || std::ranges::any_of(gone_.users, is_in_row))
+    auto names_tenant = std::ranges::any_of(ids_, is_in_key) || is_in_row(gone_.name);
+    auto outlives_tenant = row_kinds::kind_of(at)->name == "audit_record";
+    if ((names_tenant && !outlives_tenant) || std::ranges::any_of(gone_.users, is_in_row))
       why += std::string{"the deleted tenant has left a row "} + at[1] + "\n";
     return true;
   });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/keeper/keeper.hpp"
 #include "actors/core/room/room.hpp"
 #include "actors/core/shard/outbox_relay.hpp"
 #include "actors/core/shard/shard.hpp"
@@ -89,6 +90,7 @@ inline shard_id home_of(const simulated_relay& x) {
 
 using simulated_room = std::shared_ptr<simulated_resident<core::room, conversation_id>>;
 using simulated_inbox = std::shared_ptr<simulated_resident<core::inbox, user_id>>;
+using simulated_keeper = std::shared_ptr<simulated_resident<core::keeper, keeper_id>>;
 using simulated_relay_ptr = std::shared_ptr<simulated_relay>;
 
 /// A shard without actors: the product's core::shard, which decides, and its rooms, inboxes and
@@ -105,6 +107,7 @@ class simulated_shard {
 public:
   using room = simulated_room;
   using inbox = simulated_inbox;
+  using keeper = simulated_keeper;
   using relay = simulated_relay_ptr;
 
   simulated_shard(Node& node, shard_id id, node_id self)
@@ -133,6 +136,7 @@ public:
   void answer(const Ptr& x, Event&& what) {
     constexpr auto is_relay = std::is_same_v<Ptr, relay>;
     actions out;
+    out.meters = meters;
     if constexpr (is_relay && std::is_same_v<std::decay_t<Event>, committed>) {
       if (what.code != ec::none)
         begin_anew(x);
@@ -142,6 +146,9 @@ public:
         x->core.follow_disk(rules.writes_fail);
         if constexpr (Node::is_in_cluster)
           x->core.follow_leader(node_.reads_of(id_).led_term());
+      } else if constexpr (std::is_same_v<Ptr, keeper>) {
+        x->core.follow_disk(rules.writes_fail);
+        x->core.follow_format(rules.format);
       } else if constexpr (!is_relay) {
         x->core.rule(rules);
       }
@@ -163,6 +170,13 @@ public:
     result->core.limit_strangers(trouble::strangers);
     result->core.follow_format(rules.format);
     result->core.rest_eagerly();
+    result->core.run_in_cluster(Node::is_in_cluster);
+    result->core.keep_notices(rules.notices);
+    return result;
+  }
+
+  keeper wake(keeper_id x, life as) {
+    auto result = begin<keeper>(x, as);
     result->core.run_in_cluster(Node::is_in_cluster);
     result->core.keep_notices(rules.notices);
     return result;
@@ -224,6 +238,7 @@ public:
   core::shard<simulated_shard> core;
   room_rules rules;
   settings_ptr settings;
+  parley::meters* meters = nullptr;
   writer_id reader; ///< Of what the shard itself asks history.
 
 private:

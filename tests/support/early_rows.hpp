@@ -15,6 +15,7 @@ namespace parley::testing {
 inline effect in_early_rows(effect what) {
   effect result;
   result.cleared = std::move(what.cleared);
+  result.frees = what.frees;
   for (auto& x : what.rows) {
     auto kind = keys::group_of(x.key).value < shard_count ? x.key.bytes()[1] : '\0';
     if (kind == 't' && !x.value.empty()) {

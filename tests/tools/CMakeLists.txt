@@ -32,5 +32,5 @@ parley_python_test(manual_test)
 
 # Fails if a generated page of the manual differs from its sources.
 parley_check(reference_test LABEL process
-  COMMAND /usr/bin/python3 ${CMAKE_SOURCE_DIR}/tools/reference/update.py --check
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tools/reference/update.py --check
     --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

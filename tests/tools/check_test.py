@@ -115,9 +115,9 @@ class ThisTree(unittest.TestCase):
                           if not any(changes.matches(path, [x]) for path in self.paths)], [])
 
     def test_a_source_selects_the_tests_of_its_feature(self):
-        for source, test in [("room/moderation/conversation_end", "conversation_deletion_test"),
+        for source, test in [("room/jobs/deletion_steps", "conversation_deletion_test"),
                              ("inbox/erasing/account_erasure", "privacy_requests_test"),
-                             ("inbox/tenants/tenant_keeper_job", "tenant_deletion_test")]:
+                             ("keeper/tenants/tenant_jobs", "tenant_deletion_test")]:
             tests = changes.select([f"actors/core/{source}.cpp"], self.tests, self.rules)
             self.assertIn(test, [x.name for x in tests])
             self.assertLess(len(tests), len(self.tests) / 10)

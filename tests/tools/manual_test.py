@@ -172,6 +172,11 @@ class Manual(unittest.TestCase):
         pages = {f"{x.parent.name}/{x.name}" for x in PAGES if x.parents[1] == contents.parent}
         self.assert_none([(contents, x) for x in pages - set(links_in(contents))])
 
+    def test_the_index_lists_every_decision(self) -> None:
+        index = ROOT / "docs/decisions/README.md"
+        names = {x.name for x in DECISIONS if x != index}
+        self.assert_none([(index, x) for x in names - set(links_in(index))])
+
     def test_feature_pages_end_with_limits_and_errors(self) -> None:
         contents = ROOT / "docs/README.md"
         sections = contents.read_text().split("## Users and access")[1].split("## SDKs and UI")[0]

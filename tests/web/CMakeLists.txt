@@ -23,6 +23,8 @@ endforeach()
 web_test(push_stand_ins_test test/push/stand_ins.test.ts LABEL pure)
 
 web_test(access_matrix_test ../tests/node/access/access_matrix.test.ts)
+web_test(content_matrix_test ../tests/node/access/content_matrix.test.ts)
+web_test(operator_matrix_test ../tests/node/access/operator_matrix.test.ts)
 web_test(revocation_test ../tests/node/access/revocation.test.ts)
 
 # The conformance suite: tests/clients/test/cpp.test.ts is conformance_cpp_test.

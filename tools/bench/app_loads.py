@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 import urllib.request
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from typing import Any, NamedTuple
 
 import nodes
@@ -46,7 +46,7 @@ class Size(NamedTuple):
     members: int = 1000
     starters: int = 240
     seconds: int = 5
-    long_list: int = 100_000
+    long_list: int = 20_020  # With 10,000 unread chats.
 
 
 def text() -> str:
@@ -271,9 +271,9 @@ def backend_sends(side: Side, size: Size) -> Figures:
     return {"µs": total / count / len(tokens)}
 
 
-def with_everything(side: Side, users: int, count: int, pause_ms: int = 0) -> Figures:
-    """Each device has a push token, and reads a message before its notification is due."""
-    node = side.add_node()
+@contextlib.contextmanager
+def turn_all_on(node: Node, users: int) -> Iterator[tuple[dict[str, str], Judge]]:
+    """Starts the node with TLS, a webhook, search, and a push token for each user."""
     provider, receiver = Provider(node.directory), Judge()
     receiver.serve()
     node.start()
@@ -286,7 +286,14 @@ def with_everything(side: Side, users: int, count: int, pause_ms: int = 0) -> Fi
         "PUT", "me/push", {"app": "ios", "token": secrets.token_hex(32)}, f"{x}~{tokens[x]}"))
     node.end()
     node.start("--tls-self-signed", "--search")
-    total = of_round(side, node, tokens, ["pairs", f"{node.data}/tls.cert"], count, pause_ms)
-    if receiver.verdict((1 + count) * users // 2)["lost"]:
-        sys.exit("the webhook has missed events")
+    yield tokens, receiver
+
+
+def with_everything(side: Side, users: int, count: int, pause_ms: int = 0) -> Figures:
+    """Each device reads a message before its notification is due."""
+    node = side.add_node()
+    with turn_all_on(node, users) as (tokens, receiver):
+        total = of_round(side, node, tokens, ["pairs", f"{node.data}/tls.cert"], count, pause_ms)
+        if receiver.verdict((1 + count) * users // 2)["lost"]:
+            sys.exit("the webhook has missed events")
     return {"µs": total / count / (users // 2)}

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Measures the node's CPU time for the traffic of apps: starts, and messages in JSON.
 
     tools/bench/apps.py                          all workloads, some minutes
@@ -19,8 +19,9 @@ import packages
 from paired import Build, Side, run_together
 from programs import built
 
-packages.install(["python3-websockets"])
+packages.restart_with_python_packages()
 
+import app_sdk  # noqa: E402
 from app_cores import empty_on_96_cores, json_on_16_cores  # noqa: E402
 from app_heap import heap, heap_with_chats  # noqa: E402
 from app_lists import long_list  # noqa: E402
@@ -30,6 +31,10 @@ CORES = sorted(os.sched_getaffinity(0))
 PER_CHAT = 256  # Messages. Fewer would hide the cost of indexing, ingestions and compactions.
 QUICK = Size(online=20, members=10, starters=6, seconds=1, long_list=300)
 WORKLOADS: dict[str, Callable[[Side, Size], Figures]] = {
+    "sdk-turns": app_sdk.turns,
+    "sdk-all": app_sdk.turns_with_everything,
+    "sdk-room": app_sdk.room,
+    "sdk-start": app_sdk.start_with_cache,
     "start": starts,
     "long-list": long_list,
     "capnp": lambda side, x: of_swarm(side, x, "--users", x.online),

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """The system calls of a node and of its rivals, in the workloads of side_by_side.py.
 
     tools/bench/calls.py

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Draws the chart of the performance page from the results of side_by_side.py.
 
     tools/bench/chart.py side-by-side/raw.jsonl >docs/internals/performance.svg

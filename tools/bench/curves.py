@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """How the cost of Parley grows: with connections, members of a room, bytes of a
 message, what is stored already, and cores.
 
@@ -298,7 +298,7 @@ def main() -> None:
     args = parse(sys.argv[1:])
     end_servers_on_sigterm()
     if not args.no_install:
-        packages.install(["python3-matplotlib"])
+        packages.restart_with_python_packages()
     args.scratch = make_scratch(args)
     try:
         kept = Kept(os.path.join(args.out, "curves.jsonl"))

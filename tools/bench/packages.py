@@ -1,5 +1,6 @@
 """Debian packages, installed so that no service starts by itself."""
 import os
+import pathlib
 import shutil
 import subprocess
 import sys
@@ -66,3 +67,10 @@ def install(packages: Iterable[str], services: Iterable[str] = ()) -> None:
         as_root(*apt, "install", "-qq", "-y", "--no-install-recommends", *missing,
                 stdout=sys.stderr)
     disable(x for x in services if x in missing)
+
+
+def restart_with_python_packages() -> None:
+    """Runs this program again with tools/python, unless that has started it."""
+    root = pathlib.Path(__file__).resolve().parents[2]
+    if pathlib.Path(sys.prefix).resolve() != (root / "build/python").resolve():
+        os.execv(root / "tools/python", ["python", *sys.argv])

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Compares the node's CPU time for a full page of each query with that at ten times the data.
 
     tools/bench/queries.py

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Whose code a node's CPU goes to, in the workloads of side_by_side.py.
 
     tools/bench/shares.py

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Parley and its peers under the same load, in turns, on the same cores.
 
     tools/bench/side_by_side.py                          everything, some hours
@@ -310,8 +310,9 @@ def make_scratch(args: argparse.Namespace) -> str:
 
 
 def install(servers: list[str]) -> None:
+    packages.restart_with_python_packages()
     services = packages_of(servers)
-    packages.install([*services, "python3-matplotlib"], services)
+    packages.install(services, services)
 
 
 def main() -> None:

@@ -97,6 +97,12 @@ class Profile:
         return result
 
 
+# Callgrind counts each byte of a `rep movsb` as an instruction, and glibc uses it from 2 kB on. So
+# a copy that grows past that size would seem to become 30 times more expensive.
+VECTOR_COPIES = ["env", "GLIBC_TUNABLES=glibc.cpu.x86_rep_movsb_threshold=0x10000000"
+                        ":glibc.cpu.x86_rep_stosb_threshold=0x10000000"]
+
+
 def command(program: str | pathlib.Path, out: str) -> list[str]:
     return ["valgrind", "--quiet", "--tool=callgrind", "--instr-atstart=no", "--collect-atstart=no",
             f"--callgrind-out-file={out}", str(program)]

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs clang-tidy on the sources that changed since the last green run, or since a commit:
 
     tools/checks/clang_tidy.py [COMMIT]
@@ -32,7 +32,8 @@ def compile_commands() -> dict[str, str]:
     """Clang needs a command for each source, without unity builds and precompiled headers."""
     subprocess.run(["cmake", "-G", "Ninja", "-S", ROOT, "-B", BUILD / "lint",
                     "-DCMAKE_BUILD_TYPE=RelWithDebInfo", "-DCMAKE_UNITY_BUILD=OFF",
-                    "-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON"], stdout=subprocess.DEVNULL, check=True)
+                    "-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON", "--log-level=ERROR"],
+                   stdout=subprocess.DEVNULL, check=True)
     return {os.path.relpath(x["file"], ROOT): x["command"]
             for x in reversed(json.loads((BUILD / "lint/compile_commands.json").read_text()))}
 
@@ -47,7 +48,7 @@ def flags_of(path: str) -> list[str]:
 @functools.cache
 def files_read_by(path: str) -> set[pathlib.Path]:
     """Includes system headers. If the preprocessor fails, clang-tidy reports the error."""
-    rule = subprocess.run(["clang++", *flags_of(path), "-w", "-M", ROOT / path],
+    rule = subprocess.run(["clang++-22", *flags_of(path), "-w", "-M", ROOT / path],
                           capture_output=True, text=True, check=False).stdout
     names = shlex.split(rule.replace("\\\n", " "))[1:]
     return {ROOT / path, *(ROOT / os.path.normpath(x) for x in names)}
@@ -61,12 +62,10 @@ def version() -> str:
 def check_of(path: str, new_headers: list[str]) -> Check:
     reported = "|".join(re.escape(x) for x in new_headers if ROOT / x in files_read_by(path))
     rules = [ROOT / x / ".clang-tidy" for x in pathlib.Path(path).parents]
-    reads_capnp = pathlib.Path("/usr/include/capnp/blob.h") in files_read_by(path)
-    declarations = ["-include", "tools/checks/kj_comparisons.h"] if reads_capnp else []
     return Check(f"clang-tidy/{path}",
                  [CLANG_TIDY, "--quiet", "--warnings-as-errors=*",
                   f"--header-filter=/({reported})$" if reported else "--header-filter=^$",
-                  path, "--", *flags_of(path), *declarations],
+                  path, "--", *flags_of(path)],
                  lambda: cached_checks.digest([*files_read_by(path), *rules], version()))
 
 

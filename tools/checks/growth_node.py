@@ -81,7 +81,8 @@ class Client:
         self.node.tell("open")
         self.write(UPGRADE)
         self.post("hello", agent="growth", user=self.name)
-        self.ask("login", name=self.name, token=self.token, row_updates=True)
+        self.ask("login", name=self.name, token=self.token, row_updates=True, compact=True,
+                 profiles=True)
         return self
 
     def close(self) -> None:

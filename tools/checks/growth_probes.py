@@ -141,7 +141,7 @@ class World:
         self.history(self.room)
 
     def page(self, **fields: object) -> Fields:
-        return self.ada.ask("conversations", limit=PAGE, previews=True, **fields,
+        return self.ada.ask("conversations", limit=PAGE, previews=True, compact=True, **fields,
                             **{"with": ["people"]})
 
     def history(self, conversation: str, **fields: object) -> None:
@@ -152,7 +152,8 @@ class World:
         self.last = self.bob.send(to, **fields)
 
     def read(self) -> None:
-        self.ada.ask("read", conversation=self.last["conversation"], seq=self.last["seq"])
+        self.ada.ask("read", conversation=self.last["conversation"], seq=self.last["seq"],
+                     compact=True)
 
     def react(self) -> None:
         self.ada.ask("revise", conversation=self.last["conversation"], target=self.last["seq"],
@@ -262,7 +263,7 @@ def run_probe(world: World, name: str, label: str,
 def measure(program: str, name: str, count: int, directory: str) -> dict[str, callgrind.Profile]:
     """Returns the cheapest round of each probe that does not reach the thing."""
     out = os.path.join(directory, f"{name}-{count}")
-    node = Node(callgrind.command(program, out))
+    node = Node([*callgrind.VECTOR_COPIES, *callgrind.command(program, out)])
     parts = []
     try:
         world = World(node, THINGS[name], count)

@@ -7,7 +7,8 @@
     tools/cli <- node, tools
 
 In actors/core, every folder may include `base`, `net`, `policy`, `telemetry` and `timeline`, and
-the subjects `mail` besides, but no subject another one, except that inboxes carry the `settings`.
+the subjects `mail` besides, but no subject another one, except that keepers carry the `settings`.
+Rooms, inboxes and keepers run `jobs`, and the last two share `writer`.
 Each layer names the folders and libraries
 that it may include; std is free everywhere. A few files are let through by name, with the
 reason. And no actor includes another actor's header: what several share has no .cpp of its own,
@@ -26,11 +27,14 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 CORE = {"schema", "actors/core/base", "actors/core/net", "actors/core/telemetry",
         "actors/core/timeline", "actors/core/policy"}
-SUBJECTS = ("session", "room", "shard")
+SUBJECTS = ("session", "shard")
 CARRIED_OUT = {f"actors/core/{subject}"
-               for subject in (*SUBJECTS, "inbox", "mail", "files", "cluster", "web", "webhooks",
-                               "previews", "push", "settings", "access")}
+               for subject in (*SUBJECTS, "room", "inbox", "keeper", "jobs", "mail", "files",
+                               "cluster", "web", "webhooks", "previews", "push", "settings",
+                               "access")}
 ACCESS = CORE | {"actors/core/mail", "actors/core/access"}
+JOBS = ACCESS | {"actors/core/jobs"}
+WRITER = JOBS | {"actors/core/writer"}
 
 # Folder: (folders, libraries). The longest matching folder counts.
 LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
@@ -51,7 +55,11 @@ LAYERS: dict[str, tuple[set[str], set[str]] | None] = {
     **{f"actors/core/{subject}": (ACCESS | {f"actors/core/{subject}"}, set())
        for subject in SUBJECTS},
     "actors/core/settings": ({"schema", "actors/core/settings"}, set()),
-    "actors/core/inbox": (ACCESS | {"actors/core/settings", "actors/core/inbox"}, set()),
+    "actors/core/jobs": (JOBS, set()),
+    "actors/core/writer": (WRITER, set()),
+    "actors/core/room": (JOBS | {"actors/core/room"}, set()),
+    "actors/core/inbox": (WRITER | {"actors/core/inbox"}, set()),
+    "actors/core/keeper": (WRITER | {"actors/core/settings", "actors/core/keeper"}, set()),
     **{f"actors/core/{subject}":
        (CORE | {"actors/core/mail", f"actors/core/{subject}", "persistence"}, set())
        for subject in ("files", "cluster")},

@@ -16,12 +16,12 @@ if [ ! -x "$tools/bin/weed" ] || [ ! -x "$tools/bin/helm" ] || [ ! -x "$tools/bi
 fi
 
 echo "campaign: the Helm chart"
-PATH=$tools/bin:$PATH /usr/bin/python3 tests/packaging/helm_test.py
+PATH=$tools/bin:$PATH tools/python tests/packaging/helm_test.py
 echo "campaign: updates under Kubernetes' controllers"
-PATH=$tools/bin:$PATH PYTHONPATH=tests/node /usr/bin/python3 tests/packaging/controller_test.py
+PATH=$tools/bin:$PATH PYTHONPATH=tests/node tools/python tests/packaging/controller_test.py
 for test in whole_backup_test continuous_backup_test bucket_files_test secrets_test incarnations_test \
   takeover_test; do
   echo "campaign: $test against SeaweedFS"
   PARLEY_WEED=$tools/bin/weed PARLEY_LONG=yes PARLEY_BIN=build/bin \
-    PYTHONPATH=tests/node:tests/node/apps /usr/bin/python3 tests/node/operate/$test.py
+    PYTHONPATH=tests/node:tests/node/apps tools/python tests/node/operate/$test.py
 done

@@ -12,16 +12,16 @@ status=0
 for kind; do
   case $kind in
     python)
-      flake8 --config tools/setup.cfg || status=1
-      mypy --config-file tools/setup.cfg --no-error-summary packaging tools web/examples/slack \
-        web/examples/webhooks tests/lint tests/packaging/server_test.py \
+      tools/python -m flake8 --config tools/setup.cfg || status=1
+      tools/python -m mypy --config-file tools/setup.cfg --no-error-summary packaging tools \
+        web/examples/slack web/examples/webhooks tests/lint tests/packaging/server_test.py \
         tests/packaging/run_test.py tests/packaging/old_glibc_test.py \
         tests/packaging/mixed_cluster.py tests/web || status=1
       ;;
     shell)
       shellcheck packaging/debian/*.config packaging/debian/*.post* || status=1
       find packaging tests tools web -name node_modules -prune -o -name '*.sh' \
-        -exec shellcheck check run .ci/run tools/build tools/install-packages {} + || status=1
+        -exec shellcheck check run .ci/run tools/build tools/install-packages tools/python {} + || status=1
       ;;
     openapi) web/openapi/test/generate.sh && web/openapi/test/mypy.sh || status=1 ;;
     typescript)

@@ -86,6 +86,9 @@ struct options {
   /// Acknowledgements that follow another wait for up to 100 ms, which spares the node. Set it only
   /// if the io_context runs all the time.
   bool gather_acks = false;
+
+  /// For load tests: logs in and sends as the SDKs with a cache do, and ignores their pushes.
+  bool as_app = false;
 };
 
 /// What became of a call of `send`.

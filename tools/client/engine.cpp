@@ -231,7 +231,9 @@ void engine::send_messages(steady_time now) {
     auto out = c.out.take(now);
     sent_at_ = now;
     auto number = ++last_request_;
-    write(number, request_of(number, c.id, c.peer, *out), {&c, out->counter, bytes, {}, false});
+    auto is_app = options_.as_app && has_feature(wire::feature_exact_list);
+    write(number, request_of(number, c.id, c.peer, *out, is_app ? c.in.held() + 1 : 0),
+          {&c, out->counter, bytes, {}, false});
     ready_.pop_front(); // Conversations take turns.
     ready_.push_back(&c);
   }

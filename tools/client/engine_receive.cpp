@@ -72,6 +72,12 @@ void engine::pushed(const wire::server_frame& x, std::string_view bytes) {
     piece_came(*piece);
   } else if (auto lost = std::get_if<wire::dropped>(&x.body)) {
     app_.on_dropped(*lost);
+  } else if (auto watched = std::get_if<wire::watched>(&x.body)) {
+    app_.on_watched(*watched);
+  } else if (auto gap = std::get_if<wire::watch_gap>(&x.body)) {
+    app_.on_watch_gap(*gap);
+  } else if (auto ended = std::get_if<wire::watch_ended>(&x.body)) {
+    app_.on_watch_ended(*ended);
   } else if (auto contact = std::get_if<wire::contact>(&x.body)) {
     app_.on_contact(*contact);
   } else if (auto presence = std::get_if<wire::presence>(&x.body)) {

@@ -4,6 +4,7 @@
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/requests.hpp"
+#include "tools/client/app_requests.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -186,6 +187,8 @@ void engine::log_in() {
   body.kind = options_.kind;
   body.label = options_.label;
   body.takes_ticket_key = true;
+  if (options_.as_app && has_feature(wire::feature_exact_list))
+    as_app::add_login_options(body, has_feature(wire::feature_compact));
   ask_now(body, [this](const wire::server_body& answer) {
     if (auto session = std::get_if<wire::session>(&answer))
       return logged_in(*session);

@@ -121,6 +121,16 @@ public:
   /// So much of a live room was not shown, before what comes next.
   virtual void on_dropped(const wire::dropped&) {}
 
+  /// New records of a room for which the application has sent `watch`. A watch ends with its
+  /// connection, and the client does not repeat it.
+  virtual void on_watched(const wire::watched&) {}
+
+  /// These records of a watched room were missed.
+  virtual void on_watch_gap(const wire::watch_gap&) {}
+
+  /// The user may no longer watch the room.
+  virtual void on_watch_ended(const wire::watch_ended&) {}
+
   /// What is between the user and this one changed, by either of them.
   virtual void on_contact(const wire::contact&) {}
 

@@ -24,7 +24,8 @@ inline constexpr bool takes_page =
            wire::use_vault, wire::list_reactions, wire::list_threads, wire::list_tenants,
            wire::ask_rights, wire::ask_words, wire::find_cases, wire::get_case,
            wire::list_scheduled, wire::list_files, wire::search_all, wire::unread_threads,
-           wire::query_rooms, wire::ask_delivery, wire::export_user, wire::get_usage>;
+           wire::query_rooms, wire::ask_delivery, wire::export_user, wire::get_usage,
+           wire::list_audit_records, wire::browse_rooms, wire::ask_app_words>;
 
 /// `index` is that of a wire::client_body.
 constexpr bool is_paged(size_t index) noexcept {

@@ -9,7 +9,7 @@ namespace parley::client {
 
 /// The request that brings `x` to the node: to the user `peer` if there is one.
 inline frame request_of(uint64_t number, conversation_id to, std::string_view peer,
-                        const send_queue::outgoing& x) {
+                        const send_queue::outgoing& x, seq_t unseen_from = 0) {
   auto fill = [&](auto& body) {
     body.counter = x.counter;
     body.previous = x.previous;
@@ -18,7 +18,7 @@ inline frame request_of(uint64_t number, conversation_id to, std::string_view pe
   };
   auto& whole = x.what->sealed.empty() ? x.what->special : x.what->sealed;
   if (whole.empty()) {
-    wire::send body{to, {}, 0, 0, {x.what->kind, x.what->body}};
+    wire::send body{to, {}, 0, 0, {x.what->kind, x.what->body}, unseen_from};
     fill(body);
     return wire::encode(wire::client_frame{number, std::move(body)});
   }

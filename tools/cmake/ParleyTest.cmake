@@ -11,6 +11,8 @@
 #   process  real programs over sockets
 #   lint     no test of the product, but a check of its sources
 
+set(PYTHON ${PROJECT_SOURCE_DIR}/tools/python)
+
 # Most tests wait more than they compute.
 set(TEST_OPTIONS $<$<CONFIG:RelWithDebInfo>:-O0>)
 
@@ -74,13 +76,12 @@ function(parley_check NAME)
     REQUIRED_FILES "${T_FILES}" COST 60 PROCESSORS 3 ${COST_OF_${NAME}})
 endfunction()
 
-# parley_python_test(STEM [options of parley_check]) registers STEM.py. The modules that it imports
-# are Debian's, and so is its Python.
+# parley_python_test(STEM [options of parley_check]) registers STEM.py.
 function(parley_python_test STEM)
   cmake_path(GET STEM FILENAME NAME)
   set(FILE ${CMAKE_CURRENT_SOURCE_DIR}/${STEM}.py)
   set(HELPERS ${PROJECT_SOURCE_DIR}/tests/node)
-  parley_check(${NAME} COMMAND /usr/bin/python3 ${FILE} FILES ${FILE}
+  parley_check(${NAME} COMMAND ${PYTHON} ${FILE} FILES ${FILE}
     ENVIRONMENT PYTHONPATH=${HELPERS}:${HELPERS}/apps ${ARGN})
 endfunction()
 

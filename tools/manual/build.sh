@@ -12,9 +12,9 @@ esac
 out=build/manual
 tools/manual/install.sh
 rm -rf $out/pages $out/site
-/usr/bin/python3 tools/manual/stage.py $out/pages
+tools/python tools/manual/stage.py $out/pages
 cp tools/manual/mkdocs.yml $out
 cp tools/manual/extra.css $out/pages
 (cd $out && venv/bin/zensical build --clean --strict)
 echo "manual: built $out/site"
-[ $# = 0 ] || exec /usr/bin/python3 -m http.server --bind 127.0.0.1 --directory $out/site "${2-8000}"
+[ $# = 0 ] || exec tools/python -m http.server --bind 127.0.0.1 --directory $out/site "${2-8000}"

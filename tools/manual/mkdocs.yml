@@ -47,6 +47,7 @@ nav:
       - docs/use/conversations.md
       - docs/build/messages.md
       - docs/build/threads.md
+      - docs/build/channels.md
       - docs/build/files.md
       - docs/build/previews.md
       - docs/build/receipts.md
@@ -72,6 +73,7 @@ nav:
       - C++: docs/build/bots.md
       - docs/build/element.md
       - docs/build/react.md
+      - docs/build/react-native.md
       - docs/build/fitting.md
       - docs/build/texts.md
       - docs/build/offline.md
@@ -89,6 +91,7 @@ nav:
       - docs/build/agents.md
       - docs/build/dev.md
       - docs/build/setup.md
+      - docs/build/settings.md
       - docs/build/testing.md
       - docs/build/delivery.md
   - Operations:
@@ -109,6 +112,7 @@ nav:
       - docs/operate/dashboard.md
       - docs/operate/monitoring.md
       - docs/operate/logs.md
+      - docs/operate/audit.md
       - docs/operate/moderation.md
       - docs/operate/upgrade.md
       - docs/operate/overload.md
@@ -123,6 +127,7 @@ nav:
       - Options: docs/reference/options.md
       - docs/reference/metrics.md
       - docs/reference/log-events.md
+      - docs/reference/personal-data.md
       - UI parts: docs/reference/element.md
       - UI texts: docs/reference/texts.md
       - parley: docs/use/console.md
@@ -141,4 +146,4 @@ nav:
       - docs/internals/swarm.md
       - docs/internals/performance.md
       - docs/internals/releasing.md
-      - Decisions: docs/decisions/index.md
+      - Decisions: docs/decisions/README.md

@@ -25,7 +25,7 @@ LINK = re.compile(r"(?m)^    .*|``.*?``|`[^`\n]*`"
 
 def listed_pages() -> set[Path]:
     paths = re.findall(r"(?m) (\S+\.md)$", (HERE / "mkdocs.yml").read_text())
-    return {ROOT / x for x in paths} - {DECISIONS / "index.md"}
+    return {ROOT / x for x in paths}
 
 
 def to_python_markdown(text: str) -> str:
@@ -54,8 +54,6 @@ class Stage:
         if not target.exists() or not target.is_relative_to(ROOT):
             self.errors.append(f"{page.relative_to(ROOT)}: broken link to {link['path']}")
             return link[0]
-        if target == DECISIONS:
-            return f"[{link['text']}]({link['path']}/index.md)"
         path = str(target.relative_to(ROOT))
         if target.is_dir() or path.startswith("."):  # The site can serve neither.
             return link["text"] if path in link["text"] else f"{link['text']} (`{path}`)"
@@ -70,18 +68,11 @@ class Stage:
         is_history = page.parent == DECISIONS or page.name == "CHANGELOG.md"
         self.destination(page).write_text((NOT_SEARCHED if is_history else "") + "".join(parts))
 
-    def add_index_of_decisions(self) -> None:
-        links = [f"- [{x.read_text().splitlines()[0].removeprefix('# ')}]({x.name})\n"
-                 for x in sorted(DECISIONS.glob("*.md"))]
-        self.destination(DECISIONS / "index.md").write_text(
-            f"{NOT_SEARCHED}# Design decisions\n\n{''.join(links)}")
-
 
 def main(directory: str) -> None:
     stage = Stage(Path(directory))
     for page in sorted(stage.pages):
         stage.add_page(page)
-    stage.add_index_of_decisions()
     if stage.errors:
         sys.exit("\n".join(stage.errors))
 

@@ -2,11 +2,13 @@
 
 #include "schema/app_ids.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/times.hpp"
 #include "schema/limits/files.hpp"
 #include "schema/limits/operators.hpp"
 #include "schema/limits/rooms.hpp"
 #include "tools/parleyctl/names.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <chrono>
 #include <map>
@@ -75,6 +77,23 @@ CLI::Option* add_time(CLI::App& to, const char* name, uint64_t& out, const char*
   return to.add_option(name, out, help)
     ->type_name("TIME")
     ->transform(CLI::Validator{to_seconds, ""});
+}
+
+CLI::Option* add_moment(CLI::App& to, const char* name, time_us& out, bool forward,
+                        const char* help) {
+  auto to_moment = [forward](std::string& text) {
+    time_us at = 0;
+    auto is_date = text.find('-') != std::string::npos;
+    if (auto wrong = is_date ? wire::read_moment(text, at) : to_seconds(text); !wrong.empty())
+      return wrong;
+    if (!is_date)
+      at = now() + std::stoll(text) * (forward ? 1'000'000 : -1'000'000);
+    text = std::to_string(std::max<time_us>(at, 1));
+    return std::string{};
+  };
+  return to.add_option(name, out, help)
+    ->type_name("DATE|TIME")
+    ->transform(CLI::Validator{to_moment, ""});
 }
 
 void add_text(CLI::App& to, const char* name, std::string& out, size_t most, const char* help) {

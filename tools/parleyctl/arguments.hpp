@@ -22,6 +22,10 @@ std::string check_sha256(const std::string& text);
 /// In seconds, from 30s, 10m, 12h or 7d.
 CLI::Option* add_time(CLI::App& to, const char* name, uint64_t& out, const char* help);
 
+/// A time from a date, or from a duration that counts from now: forward, or else back.
+CLI::Option* add_moment(CLI::App& to, const char* name, time_us& out, bool forward,
+                        const char* help);
+
 /// An option whose text has at most so many bytes.
 void add_text(CLI::App& to, const char* name, std::string& out, size_t most, const char* help);
 

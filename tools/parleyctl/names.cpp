@@ -3,6 +3,7 @@
 #include "schema/app_ids.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/rows/audit_rows.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
 
@@ -63,6 +64,16 @@ void require_tenants(const options& how) {
     throw command_failed{failed, "this node has no tenants yet: finish the upgrade"};
   if (said.status != done)
     throw command_failed{said.status, said.text};
+}
+
+/// Both came with the same release. The page is behind all records, so this is no audited read.
+void require_key_expiry(const options& how) {
+  auto here = how;
+  here.at.reset();
+  auto said = patient_connection{here}.try_asking(
+    admin::ask_audit{.page = std::string(audit_rows::id_bytes, '\xff'), .limit = 1});
+  if (said.code == ec::unsupported)
+    throw command_failed{failed, "keys that expire need disk format 14 on all nodes"};
 }
 
 } // namespace parley::ctl

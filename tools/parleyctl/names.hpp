@@ -25,4 +25,7 @@ conversation_id conversation_named(const options& how, const std::string& text,
 /// Throws command_failed if the node is too old for tenants. It would drop one from a command.
 void require_tenants(const options& how);
 
+/// Throws command_failed for a node before 0.6.0, which would ignore the expiry of a key.
+void require_key_expiry(const options& how);
+
 } // namespace parley::ctl

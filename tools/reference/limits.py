@@ -69,7 +69,7 @@ def evaluate(names: list[str]) -> dict[str, str]:
     """The readable value of each constant."""
     program = PROGRAM + "int main() {" + " ".join(f"SHOW({name})" for name in names) + "}"
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["c++", "-std=c++20", "-I", ROOT, "-include", HEADER, "-x", "c++", "-",
+        subprocess.run(["c++", "-std=c++23", "-I", ROOT, "-include", HEADER, "-x", "c++", "-",
                         "-o", f"{folder}/limits"], input=program, text=True, check=True)
         lines = subprocess.check_output([f"{folder}/limits"], text=True).splitlines()
     return {name: ", ".join(readable(name, value) for value in values)

@@ -43,7 +43,7 @@ def figures() -> list[tuple[str, str, list[str], str]]:
         if function == "family" and type_:
             # A family gets its labels before `put` hands it over.
             code_of_family = source[call.end():source.index(".put(", call.end())]
-            labels = LABEL.findall("".join(LABELS.findall(code_of_family)))
+            labels = list(dict.fromkeys(LABEL.findall("".join(LABELS.findall(code_of_family)))))
             found.append((name, type_.lower(), labels, help_))
         elif function in TYPES:
             labels = ["outcome"] if function == "by_outcome" else []

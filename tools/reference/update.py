@@ -23,6 +23,7 @@ import log_events
 import metrics
 import openapi
 import options
+import personal_data
 from sources import ROOT, read
 
 
@@ -38,6 +39,7 @@ def pages(programs: Path) -> dict[str, Callable[[], str]]:
         "docs/reference/metrics.md": metrics.page,
         "docs/reference/openapi.json": lambda: document,
         "docs/reference/options.md": lambda: options.page(programs),
+        "docs/reference/personal-data.md": personal_data.page,
         "docs/reference/requests.md": lambda: api_requests.page(types),
         "docs/reference/routes.md": lambda: api_routes.page(types),
         "docs/reference/texts.md": chat_texts.page,

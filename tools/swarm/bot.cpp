@@ -81,7 +81,8 @@ client::options options_for(const options& run, const std::string& name, std::st
   result.tls = run.tls;
   result.websocket = run.websocket;
   result.json = run.in_json;
-  result.gather_acks = run.gather_acks;
+  result.gather_acks = run.gather_acks || run.as_apps;
+  result.as_app = run.as_apps;
   result.name = name;
   result.create = token.empty();
   result.password = "password of " + name;
@@ -118,7 +119,8 @@ bool bot::send(flow& f) {
     return false;
   f.sent.push_back(clock::now());
   ++world_.counted.sent;
-  world_.judge.invoked(device(), done.conversation, done.counter, digest_of({}, text));
+  if (f.to != world_.live_room)
+    world_.judge.invoked(device(), done.conversation, done.counter, digest_of({}, text));
   return true;
 }
 
@@ -164,13 +166,17 @@ void bot::revise(conversation_id in, uint64_t n) {
                        {what.target, kind_of(what), digest_of(what.content)});
 }
 
-void bot::on_session(const wire::session&) {
+void bot::on_session(const wire::session& x) {
   online_since_ = clock::now();
   world_.judge.belongs(device(), user_);
   world_.judge.connected(device());
   ++world_.counted.logins;
   if (std::exchange(was_in_, true))
     ++world_.counted.reconnects;
+  if (world_.how.as_apps)
+    screen_.start();
+  if (listener != nullptr)
+    listener->on_session(x);
 }
 
 void bot::on_offline(std::string_view, std::chrono::milliseconds) {
@@ -187,9 +193,25 @@ void bot::on_repeated(const wire::message&) {
   ++world_.counted.repeated;
 }
 
-void bot::on_message(const wire::message& x) {
+std::optional<uint64_t> bot::count_delivery(const wire::message& x) {
   ++delivered_;
   ++world_.counted.delivered;
+  auto content = std::get_if<wire::content>(&x.body);
+  auto stamp = content != nullptr ? stamp_of(content->body) : std::nullopt;
+  if (!stamp || *stamp <= online_since_)
+    return std::nullopt;
+  auto took = std::chrono::duration_cast<std::chrono::microseconds>(clock::now() - *stamp);
+  auto latency = static_cast<uint64_t>(std::max<int64_t>(took.count(), 0));
+  world_.counted.latency.record(latency);
+  return latency;
+}
+
+void bot::on_message(const wire::message& x) {
+  count_delivery(x);
+  if (listener != nullptr)
+    listener->on_message(x);
+  if (x.conversation == world_.live_room)
+    return;
   if (auto event = std::get_if<wire::event>(&x.body)) {
     world_.judge.delivered(device(), x.conversation, x.seq, x.device, 0, digest_of_event(*event));
     world_.witnessed(*this, x, *event);
@@ -204,17 +226,19 @@ void bot::on_message(const wire::message& x) {
   if (content == nullptr)
     return;
   last_[x.conversation].other = x.seq;
+  if (world_.how.as_apps) {
+    world_.judge.reads(device(), x.conversation, x.seq);
+    screen_.show(x);
+  }
   if (content->extra && std::holds_alternative<wire::file>(content->extra->thing) && on_file)
     on_file(x);
-  auto stamp = stamp_of(content->body);
-  if (stamp && *stamp > online_since_) {
-    auto took = std::chrono::duration_cast<std::chrono::microseconds>(clock::now() - *stamp);
-    world_.counted.latency.record(static_cast<uint64_t>(std::max<int64_t>(took.count(), 0)));
-  }
 }
 
 void bot::on_sent(const client::sent_message& x) {
-  world_.judge.acknowledged(device(), x.conversation, x.counter, x.seq);
+  if (x.conversation != world_.live_room)
+    world_.judge.acknowledged(device(), x.conversation, x.counter, x.seq);
+  if (listener != nullptr)
+    listener->on_sent(x);
   if (revisions_.erase({x.conversation, x.counter}) != 0) {
     ++world_.counted.revised;
     return;
@@ -230,7 +254,8 @@ void bot::on_sent(const client::sent_message& x) {
 }
 
 void bot::on_send_refused(conversation_id c, uint64_t counter, const wire::error& why) {
-  world_.judge.refused(device(), c, counter);
+  if (c != world_.live_room)
+    world_.judge.refused(device(), c, counter);
   if (revisions_.erase({c, counter}) != 0)
     return; // Of what was recalled, say.
   if (auto aside = asides_.extract({c, counter}))
@@ -243,6 +268,30 @@ void bot::on_send_refused(conversation_id c, uint64_t counter, const wire::error
   ++world_.counted.refused;
   ++world_.counted.errors[why.code];
   settled(c);
+}
+
+void bot::on_live(const wire::message& x) {
+  count_delivery(x);
+  ++world_.counted.live;
+}
+
+void bot::on_dropped(const wire::dropped& x) {
+  world_.counted.dropped += x.count;
+}
+
+void bot::on_watched(const wire::watched& x) {
+  if (listener != nullptr)
+    listener->on_watched(x);
+}
+
+void bot::on_watch_gap(const wire::watch_gap& x) {
+  if (listener != nullptr)
+    listener->on_watch_gap(x);
+}
+
+void bot::on_watch_ended(const wire::watch_ended& x) {
+  if (listener != nullptr)
+    listener->on_watch_ended(x);
 }
 
 void bot::on_closing(const wire::error& why) {
@@ -259,6 +308,8 @@ void bot::on_typing(const wire::typing&) {
 
 /// The maximum counts: after a failover a room may say less than before.
 void bot::on_receipt(const wire::receipt& x) {
+  if (x.conversation == world_.live_room)
+    return;
   auto& most = receipts_[{x.conversation, x.user}];
   most.delivered = std::max(most.delivered, x.delivered);
   most.read = std::max(most.read, x.read);

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "tools/client/client.hpp"
+#include "tools/swarm/app_screen.hpp"
 
 #include <chrono>
 #include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <unordered_map>
@@ -91,6 +93,13 @@ public:
   /// How somebody is whom it watches, as far as it was told.
   wire::presence_state state_of(user_id x) const;
 
+  /// Counts a delivery. Returns its latency in microseconds, if the message was sent while this bot
+  /// was online.
+  std::optional<uint64_t> count_delivery(const wire::message& x);
+
+  /// Also hears of sessions, messages, stored sends and watches.
+  client::events* listener = nullptr;
+
   std::vector<flow*> flows; ///< That it sends; the scenario's.
 
   /// Called with each message that names a file, and when an own one is refused, if
@@ -106,6 +115,11 @@ private:
   void on_repeated(const wire::message&) override;
   void on_sent(const client::sent_message& x) override;
   void on_send_refused(conversation_id c, uint64_t counter, const wire::error& why) override;
+  void on_live(const wire::message& x) override;
+  void on_dropped(const wire::dropped& x) override;
+  void on_watched(const wire::watched& x) override;
+  void on_watch_gap(const wire::watch_gap& x) override;
+  void on_watch_ended(const wire::watch_ended& x) override;
   void on_closing(const wire::error& why) override;
   void on_error(const wire::error& why) override;
   void on_typing(const wire::typing& x) override;
@@ -129,6 +143,7 @@ private:
   std::map<std::pair<conversation_id, user_id>, wire::receipt> receipts_;
   std::unordered_map<user_id, wire::presence_state> people_; ///< But for who is offline.
   client::client client_;
+  app_screen screen_{client_};
   bool was_in_ = false;
   bool refused_ = false;
   uint64_t delivered_ = 0;

@@ -146,6 +146,7 @@ int run(const options& how) {
     took.drained = await_deliveries(where); // The checks write messages, too.
   }
   auto judged = where.judge.finish();
+  play->add_faults(judged);
   auto result = to_json(how, took, where.counted, line.so_far(), judged);
   play->report(result);
   if (how.json != "-" && how.html != "-")

@@ -12,6 +12,7 @@
 #include <CLI/CLI.hpp>
 #include <sys/resource.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 
@@ -38,6 +39,9 @@ constexpr auto footer = R"(Scenarios:
   storm    pairs, and everybody reconnects at random times
   mixed    all of it at once, second devices, typing, presence, files, receipts, unread counts,
            threads, attachments and disappearing messages
+  watchers one room of --room-size, in which some publish; all other users watch it
+           without joining; needs --api-key
+  live     one live room of all users, in which some publish; counts drops, checks nothing
   idle     logged-in connections that are held and do nothing
   import   makes --users accounts without passwords, and no connections
 
@@ -59,7 +63,8 @@ options parse_options(int argc, char** argv) {
   cli::add_self_description(app, cli::section::commands);
   connect.add_to(app);
   app.add_option("--scenario", result.scenario, "Load scenario (see below)")
-    ->check(CLI::IsMember({"pairs", "rooms", "offline", "storm", "mixed", "idle", "import"}))
+    ->check(CLI::IsMember(
+      {"pairs", "rooms", "offline", "storm", "mixed", "watchers", "live", "idle", "import"}))
     ->capture_default_str();
   app.add_option("--users", result.users, "Accounts, each with a connection")
     ->check(CLI::Range(size_t{2}, most_accounts))
@@ -99,9 +104,16 @@ options parse_options(int argc, char** argv) {
     ->capture_default_str();
   app.add_option("--service-token", result.service_token, "File with the service account's token")
     ->capture_default_str();
+  app
+    .add_option("--api-key", result.api_key,
+                "File with an API key that has the scopes configure and rooms")
+    ->type_name("FILE")
+    ->check(CLI::ExistingFile);
   app.add_option("--tag", result.tag, "Tag included in all names; by default random");
   app.add_flag("--in-json", result.in_json, "Bots use the JSON protocol, over ws:// or wss://");
   app.add_flag("--gather-acks", result.gather_acks, "Bots acknowledge in batches, as apps do");
+  app.add_flag("--as-apps", result.as_apps,
+               "Bots load their lists and chats, and mark messages as read, as the SDKs do");
   app.add_option("--json", result.json,
                  "Writes the result as JSON to this file; - is standard output");
   app.add_option("--html", result.html,
@@ -119,6 +131,17 @@ options parse_options(int argc, char** argv) {
   }
   if (result.scenario != "import" && result.users > most_users) {
     std::fprintf(stderr, "parley-swarm: --users: at most %zu with connections\n", most_users);
+    std::exit(setup_error);
+  }
+  if (result.scenario == "watchers" && result.api_key.empty()) {
+    std::fputs("parley-swarm: the scenario watchers needs --api-key\n", stderr);
+    std::exit(setup_error);
+  }
+  if (result.scenario == "watchers"
+      && result.room_size > std::min(result.users - 1, limits::names_per_request)) {
+    std::fprintf(stderr,
+                 "parley-swarm: --room-size: less than --users, and at most %zu with watchers\n",
+                 limits::names_per_request);
     std::exit(setup_error);
   }
   if (result.open_loop && result.rate == 0) {

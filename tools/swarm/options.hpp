@@ -17,6 +17,7 @@ struct options {
   bool websocket = false;
   bool in_json = false; ///< What the bots say there.
   bool gather_acks = false;
+  bool as_apps = false;
   std::string scenario = "pairs";
   size_t users = 100;
   double seconds = 10;
@@ -32,6 +33,7 @@ struct options {
   std::string tag; ///< Of this run, in all names.
   std::filesystem::path service_token = "parley-data/service.token";
   bool service_token_named = false; ///< Else it goes only to a node that proves to know it.
+  std::filesystem::path api_key;    ///< The file of the key that creates a watchable room.
   std::filesystem::path json;
   std::filesystem::path html;
 };

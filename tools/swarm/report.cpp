@@ -17,14 +17,6 @@ std::string in_utc(std::time_t x) {
   return {words, std::strftime(words, sizeof words, "%Y-%m-%dT%H:%M:%SZ", &parts)};
 }
 
-nlohmann::json percentiles(const histogram& x) {
-  return {{"p50", x.percentile(0.5)},
-          {"p90", x.percentile(0.9)},
-          {"p99", x.percentile(0.99)},
-          {"p999", x.percentile(0.999)},
-          {"max", x.max()}};
-}
-
 nlohmann::json to_json(const slice& x) {
   return {{"from", x.from},
           {"to", x.to},
@@ -59,6 +51,14 @@ nlohmann::json to_json(const options& how) {
 }
 
 } // namespace
+
+nlohmann::json percentiles(const histogram& x) {
+  return {{"p50", x.percentile(0.5)},
+          {"p90", x.percentile(0.9)},
+          {"p99", x.percentile(0.99)},
+          {"p999", x.percentile(0.999)},
+          {"max", x.max()}};
+}
 
 nlohmann::json to_json(const options& how, const phases& took, const tally& counted,
                        const course& second_by_second, const checker::verdict& judged) {
@@ -147,6 +147,13 @@ std::string to_text(const nlohmann::json& x, const checker::verdict& judged) {
     number("members_wrong"), number("files_wrong"), number("presence_wrong"),
     number("threads_wrong"), number("expiries_wrong"), number("unanswered"));
   std::string result = words;
+  if (auto seen = x.find("watchers"); seen != x.end()) {
+    auto count = [&seen](const char* key) { return seen->at(key).dump(); };
+    result += "  " + count("count") + " watchers: delivered " + count("delivered") + ", "
+              + count("in_gaps") + " more in " + count("gaps") + " marked gaps\n";
+  }
+  if (x.contains("dropped"))
+    result += "  dropped " + x["dropped"].dump() + "\n";
   if (!x["drained"].get<bool>())
     result += "  not drained: users were offline, or messages outstanding, after --drain-seconds\n";
   for (auto& example : judged.examples)

@@ -25,6 +25,8 @@ struct phases {
   bool drained = false;
 };
 
+nlohmann::json percentiles(const histogram& x);
+
 /// The result as one object; docs/internals/swarm.md has its fields.
 nlohmann::json to_json(const options& how, const phases& took, const tally& counted,
                        const course& second_by_second, const checker::verdict& judged);

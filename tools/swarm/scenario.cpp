@@ -15,6 +15,10 @@ std::unique_ptr<scenario> make_scenario(world& where) {
     return make_offline(where, who);
   if (name == "storm")
     return make_storm(where, who);
+  if (name == "watchers")
+    return make_watchers(where, who);
+  if (name == "live")
+    return make_live(where, who);
   if (name == "mixed")
     return make_mixed(where, who);
   return std::make_unique<scenario>(); // idle

@@ -32,6 +32,9 @@ public:
 
   virtual void verify() {}
 
+  /// Adds the faults that only this scenario finds.
+  virtual void add_faults(checker::verdict&) {}
+
   /// Adds what only this scenario measures.
   virtual void report(nlohmann::json&) const {}
 };
@@ -52,6 +55,8 @@ std::unique_ptr<scenario> make_rich(world& where, cast who);
 std::unique_ptr<scenario> make_rooms(world& where, cast who);
 std::unique_ptr<scenario> make_offline(world& where, cast who);
 std::unique_ptr<scenario> make_storm(world& where, cast who);
+std::unique_ptr<scenario> make_watchers(world& where, cast who);
+std::unique_ptr<scenario> make_live(world& where, cast who);
 std::unique_ptr<scenario> make_mixed(world& where, cast who);
 
 /// Tells the checker which devices are to see the direct chat of the two, and returns its id.

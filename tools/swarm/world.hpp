@@ -56,6 +56,9 @@ public:
 
   std::unordered_map<conversation_id, witness> witnesses;
 
+  /// A room that guarantees no delivery, so the checker is not told of it.
+  conversation_id live_room;
+
   /// Called every few milliseconds while bots run.
   std::function<void()> tick;
 

@@ -12,9 +12,4 @@ mkdir -p node_modules/.tests # The path of a source outside web/ only passes thr
 esbuild "$source" --bundle --packages=external --format=esm --platform=node --sourcemap=inline \
   --log-level=warning --outfile="$program.$$"
 mv "$program.$$" "$program" # Another run of this file may be reading the program.
-case $(node --version) in
-  # Node 18 parses the source map anew for each Error, which takes most of a bot's time.
-  v18.*) set -- --experimental-global-webcrypto "$@" ;;
-  *) set -- --enable-source-maps "$@" ;;
-esac
-exec node --test-reporter=spec "$@" "$program"
+exec node --test-reporter=spec --enable-source-maps "$@" "$program"

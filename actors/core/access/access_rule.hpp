@@ -41,6 +41,11 @@ consteval caller_set with_tickets(caller_set x) {
   return x;
 }
 
+consteval caller_set with_viewers(caller_set x) {
+  x.add(caller_kind::viewer);
+  return x;
+}
+
 consteval caller_set without_bound_keys(caller_set x) {
   x.spans_tenants = true;
   return x;
@@ -49,11 +54,12 @@ consteval caller_set without_bound_keys(caller_set x) {
 using enum caller_kind;
 
 inline constexpr caller_set anyone{
-  sender::anyone, {anonymous, user, file_ticket, service_token, api_key, acting_backend}};
+  sender::anyone, {anonymous, user, file_ticket, service_token, api_key, acting_backend, viewer}};
 
 /// A connection without pushes may log in again, so these are all kinds, too.
 inline constexpr caller_set before_login{
-  sender::before_login, {anonymous, user, file_ticket, service_token, api_key, acting_backend}};
+  sender::before_login,
+  {anonymous, user, file_ticket, service_token, api_key, acting_backend, viewer}};
 
 inline constexpr caller_set accounts{sender::logged_in,
                                      {user, service_token, api_key, acting_backend}};
@@ -102,7 +108,7 @@ inline constexpr field_rule unchecked = nullptr;
 // -- non-members ------------------------------------------------------------------------------
 
 /// The non-members for which a conversation decides the request. For others it does not exist.
-enum non_members : uint8_t {
+enum non_members : uint16_t {
   closed = 0,
   everyone = 1,    ///< The request creates the conversation, or has an invitation link.
   invitees = 2,    ///< Users with an open invitation.
@@ -112,6 +118,7 @@ enum non_members : uint8_t {
   moderators = 32, ///< Services, as long as the conversation has a row: cases outlive it.
   readers = 64,    ///< API keys with the scope `read`.
   managers = 128,  ///< API keys with the scope `rooms`, in a room.
+  watchers = 256,  ///< Users and viewers who may watch the room.
 };
 
 consteval non_members operator|(non_members x, non_members y) {

@@ -25,6 +25,9 @@ complaint wrong_kind(caller_kind kind, const access::rule& rule) {
     return ec::login_first;
   if (kind == caller_kind::file_ticket)
     return beyond_ticket();
+  if (kind == caller_kind::viewer)
+    return forbidden("a viewer token allows only watching and reading its rooms",
+                     "log in with a user's token for other requests");
   if (rule.callers.contains(caller_kind::user))
     return forbidden("only the devices of people have keys and push tokens",
                      "send this request with the user's own token");
@@ -87,8 +90,8 @@ complaint authorize(const origin& who, const wire::client_body& x) {
 }
 
 complaint authorize_forwarded(const origin& who, const wire::client_body& x) {
-  // Sessions answer their clients' `resolve`. Their own one fetches the id secret, also for a
-  // login.
+  // A forwarded `resolve` is the session's own: it fetches the id secret, also for a login, or has
+  // the room's id in place of a user's key.
   return is_unconditional(who, x) || std::holds_alternative<wire::resolve>(x)
            ? ec::none
            : apply_rule(who, x, false);

@@ -18,6 +18,8 @@ caller_kind kind_of_caller(credential::type proof, record::role account) {
       return caller_kind::file_ticket;
     case credential::type::delegation:
       return caller_kind::acting_backend;
+    case credential::type::viewer_token:
+      return is_service ? caller_kind::viewer : caller_kind::anonymous;
     case credential::type::none:
       break;
   }
@@ -34,6 +36,8 @@ complaint why_locked_out(const account_status& account, std::string_view tenant)
   if (account.open && !tenant.empty() && tenant != account.tenant && !is_unbound_service(account))
     return forbidden("these credentials do not belong to the tenant that the request names",
                      "name no tenant, or use an API key that is not bound to one");
+  if (account.deactivated)
+    return {ec::locked, "the account is deactivated"};
   return account.locked ? ec::locked : account.tenant_closed;
 }
 
@@ -65,7 +69,9 @@ admission make_caller(const credential& proof, const account_status& account,
            .bound = acts ? proof.actor_is_bound : is_service && !account.tenant.empty(),
            .denied = acts ? right_set{} : account.denied,
            .token = proof.fingerprint,
-           .kind = kind}};
+           .kind = kind,
+           .moderator = account.moderator,
+           .viewed_rooms = proof.viewed_rooms}};
 }
 
 credential delegation_of(const origin& backend) {

@@ -22,6 +22,7 @@ struct credential {
     file_ticket,
     delegation, ///< The key or token of a service that acts for the account.
     stored,     ///< An invitation link or a scheduled message. It outlives keys and passwords.
+    viewer_token,
   };
 
   type what = type::none;
@@ -33,6 +34,7 @@ struct credential {
   wire::cursor file{}; ///< What a ticket allows to read.
   std::string actor{}; ///< The name of the service that acts.
   bool actor_is_bound = false;
+  std::vector<conversation_id> viewed_rooms{};
 };
 
 /// The part of an account that decides its rights. The defaults admit nobody.
@@ -43,9 +45,11 @@ struct account_status {
   std::string_view tenant{};
   bool open = false; ///< It exists, and is not closed.
   bool locked = false;
+  bool deactivated = false;
   bool confined = false;
   right_set denied = all_rights;
   complaint tenant_closed = ec::none; ///< Set if the tenant is suspended or being deleted.
+  bool moderator = false;
 };
 
 /// A caller, or why there is none. After a refusal the caller is anonymous.

@@ -2,6 +2,7 @@
 
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/access/name_probing.hpp"
+#include "actors/core/mail/people_of_page.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/tenants.hpp"
 
@@ -32,6 +33,13 @@ complaint check_contact(const origin& who, const wire::client_body& x) {
 complaint check_link(const origin& who, const wire::client_body& x) {
   auto makes = std::get<wire::change_links>(x).what == wire::link_change::make;
   return makes ? check_right(who, user_right::invite) : ec::none;
+}
+
+complaint check_people(const origin& who, const wire::client_body& x) {
+  if (who.kind != caller_kind::viewer
+      || wire::has_extra(std::get<wire::ask_people>(x).with, people_of_page))
+    return ec::none;
+  return forbidden("a viewer token cannot look up users", "ask for the history with 'people'");
 }
 
 complaint check_presence(const origin& who, const wire::client_body& x) {
@@ -70,6 +78,14 @@ complaint check_unbound(const origin& who) {
                    "create one without --tenant");
 }
 
+complaint check_audit_tenant(const origin& who, const wire::client_body& x) {
+  auto tenant = std::get<wire::list_audit_records>(x).tenant;
+  if (tenant.empty() || who.tenant.empty() || tenant == who.tenant)
+    return ec::none;
+  return forbidden("this request belongs to another tenant than the one in 'tenant'",
+                   "leave 'tenant' out, or use an API key that is not bound to a tenant");
+}
+
 complaint check_import(const origin& who, const wire::client_body& x) {
   auto& batch = std::get<wire::import_batch>(x);
   if (!batch.outsiders.empty())
@@ -81,8 +97,10 @@ complaint check_import(const origin& who, const wire::client_body& x) {
 }
 
 complaint check_resolve(const origin& who, const wire::client_body& x) {
-  return std::get<wire::resolve>(x).text.starts_with(no_tenant_mark) ? check_unbound(who)
-                                                                     : ec::none;
+  auto text = std::get<wire::resolve>(x).text;
+  if (!who.is_service() && !text.starts_with(room_key_mark))
+    return forbidden("only backends may write id:", "use an API key, or Parley's own name");
+  return text.starts_with(no_tenant_mark) ? check_unbound(who) : ec::none;
 }
 
 complaint check_word_list(const origin& who, const wire::client_body& x) {
@@ -91,7 +109,8 @@ complaint check_word_list(const origin& who, const wire::client_body& x) {
   if (room_type.empty() && who.tenant.empty())
     return {
       ec::malformed,
-      "a word list belongs to a tenant or to a room type: send Parley-Tenant, or add ?type=NAME"};
+      "a word list belongs to a tenant or to a room type: send Parley-Tenant, or add ?type=NAME; "
+      "the lists of the whole app are at /v1/settings/words"};
   return room_type.empty() ? ec::none : check_unbound(who);
 }
 

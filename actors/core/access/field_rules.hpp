@@ -23,6 +23,9 @@ complaint check_not_online(const origin& who, const wire::client_body& x);
 complaint check_contact(const origin& who, const wire::client_body& x);
 complaint check_link(const origin& who, const wire::client_body& x);
 complaint check_presence(const origin& who, const wire::client_body& x);
+
+/// A viewer gets only the profiles that belong to a page.
+complaint check_people(const origin& who, const wire::client_body& x);
 complaint check_privacy(const origin& who, const wire::client_body& x);
 
 // Fields that need a further scope.
@@ -33,6 +36,7 @@ complaint check_user_fields(const origin& who, const wire::client_body& x);
 complaint check_unbound(const origin& who);
 
 // Fields that reach beyond one tenant.
+complaint check_audit_tenant(const origin& who, const wire::client_body& x);
 complaint check_import(const origin& who, const wire::client_body& x);
 complaint check_resolve(const origin& who, const wire::client_body& x);
 complaint check_word_list(const origin& who, const wire::client_body& x);

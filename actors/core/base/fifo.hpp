@@ -49,18 +49,18 @@ public:
 
   void push_back(const T& x) {
     items_.push_back(x);
+    forget_popped_if_full();
   }
 
   void push_back(T&& x) {
     items_.push_back(std::move(x));
+    forget_popped_if_full();
   }
 
   void pop_front() {
     if (size() == 1)
       return clear();
     [[maybe_unused]] T popped = std::move(items_[first_++]); // Its memory is given back at once.
-    if (first_ > items_.size() / 2)
-      forget_popped();
   }
 
   void clear() {
@@ -71,7 +71,10 @@ public:
   }
 
 private:
-  void forget_popped() {
+  /// A queue that is only drained never moves its items.
+  void forget_popped_if_full() {
+    if (items_.size() != items_.capacity() || first_ <= items_.size() / 2)
+      return;
     items_.erase(items_.begin(), items_.begin() + static_cast<std::ptrdiff_t>(first_));
     first_ = 0;
   }

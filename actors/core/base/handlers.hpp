@@ -1,7 +1,5 @@
 #pragma once
 
-#include <cstdint>
-
 namespace parley::core {
 
 // Rooms and inboxes are made of parts. Each has a function `decide` for every request that it
@@ -44,13 +42,17 @@ bool taken_by(Part& part, const Event& x) {
   return does;
 }
 
-/// Whether `part` takes such commands of operators. If it does, the outcome will follow.
-template <class Part, class Command>
-bool executed_by(Part& part, uint64_t ticket, const Command& x) {
-  constexpr auto does = requires { part_of(part).execute(ticket, x); };
-  if constexpr (does)
-    part_of(part).execute(ticket, x);
-  return does;
+/// Whether `part` takes such commands of operators. If it does, the outcome will follow. A function
+/// that stores an audit record gets the whole command, and any other its ticket.
+template <class Part, class Command, class Body>
+bool executed_by(Part& part, const Command& x, const Body& body) {
+  if constexpr (requires { part_of(part).execute(x, body); })
+    part_of(part).execute(x, body);
+  else if constexpr (requires { part_of(part).execute(x.ticket, body); })
+    part_of(part).execute(x.ticket, body);
+  else
+    return false;
+  return true;
 }
 
 } // namespace parley::core

@@ -50,6 +50,9 @@ struct mail_weight {
     size_t bytes = 64;
     for (auto& item : x.frames)
       bytes += item.bytes.size_bytes();
+    if (auto& news = x.watched)
+      bytes += news->records.size_bytes() + news->members.size_bytes()
+               + news->recheck.size() * sizeof(user_id);
     return bytes;
   }
 

@@ -112,6 +112,9 @@ public:
   /// The same for a file without a ban. `unchanged`: somebody keeps it, and it stays.
   status erase_unkept(std::string_view hash, file_replicator_actions& out);
 
+  /// Deletes the uploads of closed and deleted accounts. `retry`: one is being checked or stored.
+  status erase_uploads_of_deleted_users(file_replicator_actions& out);
+
   /// Checks a part of a complete upload, and compares a page of rows with the disk.
   void check_some(moment now, file_replicator_actions& out);
 

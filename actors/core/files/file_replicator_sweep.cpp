@@ -196,6 +196,29 @@ status file_replicator::erase_unkept(std::string_view hash, file_replicator_acti
   return erase_contents(*file);
 }
 
+/// An upload is of no use on a node that does not have its user's shard, once it has ended.
+status file_replicator::erase_uploads_of_deleted_users(file_replicator_actions& out) {
+  out_ = &out;
+  for (auto user : files_.uploaders()) {
+    std::optional<std::string> row;
+    if (auto read = read_row(rows_, keys::account(user), row); !read.ok())
+      return read;
+    auto account = row ? record::decode<record::account>(*row) : std::nullopt;
+    auto is_own = [user](const auto& x) { return x.first.user == user; };
+    auto is_in_use = std::ranges::any_of(uploads_, [&is_own](const auto& x) {
+      return is_own(x) && (x.second.check || x.second.downloads || !x.second.askers.empty());
+    });
+    if (!user || (account && account->closed == 0) || (is_in_use && !places_.holds(shard_of(user))))
+      continue;
+    if (is_in_use)
+      return {ec::retry, "an upload is being stored"};
+    std::erase_if(uploads_, is_own);
+    if (auto erased = files_.erase_uploads_of(user); !erased.ok())
+      return erased;
+  }
+  return {};
+}
+
 status file_replicator::erase_contents(const file_ref& file) {
   auto hash = file.hash_bytes();
   auto is_it = [hash](const auto& x) { return x.first.file.hash_bytes() == hash; };

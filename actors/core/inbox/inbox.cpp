@@ -2,9 +2,9 @@
 
 #include "actors/core/access/authorize.hpp"
 #include "actors/core/base/earliest.hpp"
-#include "actors/core/base/ended_request.hpp"
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/inbox/list/list_needs.hpp"
+#include "actors/core/jobs/disk_policy.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/engine.hpp"
@@ -28,7 +28,7 @@ void push_rows_with_mentions(const conversation_list& all, list_answers& to) {
 } // namespace
 
 inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
-    : state_(id, epoch), io_(state_, writer), member_(state_, io_), end_(state_, io_, pushes_),
+    : state_(id, epoch), io_(state_, writer), member_(state_, io_),
       pushes_(state_, io_, presence_, devices_, cursors_, store_), sessions_(state_, io_),
       presence_(state_, io_), heads_(state_, [this](conversation_id x) { head_known(x); }),
       cursors_(state_, io_, sessions_, pushes_), receipts_(state_, presence_),
@@ -54,17 +54,17 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
 }
 
 inbox::rare_parts::rare_parts(inbox& owner)
-    : files(owner.state_, owner.io_), copies(owner.state_, owner.io_),
-      feed(owner.state_, owner.io_, owner.presence_, copies),
-      closing(owner.state_, owner.io_, owner.devices_, owner.contacts_,
+    : jobs(owner.state_, owner.io_), files(owner.state_, owner.io_),
+      feed(owner.state_, owner.io_, owner.presence_),
+      closing(owner.state_, owner.io_, jobs, owner.devices_, owner.contacts_, owner.pushes_,
               [&owner](auto& which, ec why) { owner.disconnect(which, why); }),
-      listing(owner.state_, owner.io_),
+      cases(owner.state_, owner.io_),
       privacy(owner.state_, owner.io_, owner.presence_, owner.receipts_, owner.pushes_),
-      erasing(owner.state_, owner.io_, owner.contacts_, copies), finder(owner.state_, owner.io_),
+      erasing(owner.state_, owner.io_, jobs, owner.contacts_), finder(owner.state_, owner.io_),
       keys(owner.state_, owner.io_, owner.presence_), vault(owner.state_, owner.io_),
-      erasure(owner.state_, owner.io_, closing, files,
+      erasure(owner.state_, owner.io_, jobs, closing, files,
               [&owner](auto& which, ec why) { owner.disconnect(which, why); }),
-      exports(owner.state_, owner.io_) {
+      deletion(owner.state_, jobs, owner.pushes_), exports(owner.state_, owner.io_) {
   files.allow(owner.file_rules_);
   feed.keep(owner.keeps_notices_);
 }
@@ -75,12 +75,6 @@ inbox::rare_parts& inbox::rare() {
   return *rare_;
 }
 
-system_state& inbox::system() {
-  if (!system_)
-    system_ = std::make_unique<system_state>(state_, io_, rare().copies);
-  return *system_;
-}
-
 // -- events -------------------------------------------------------------------------
 
 void inbox::start(moment now, actions& out) {
@@ -88,9 +82,8 @@ void inbox::start(moment now, actions& out) {
   state_.out = &out;
   state_.use();
   auto shard = shard_of(state_.id);
-  reads_settings_ = reads_settings_ || state_.id == nobody_in(shard);
-  std::vector<query> queries{
-    query::of_row(keys::account(state_.id)), store_.first_query(), {keys::contacts(state_.id)}};
+  std::vector<query> queries{query::of_row(keys::account(state_.id)), store_.first_query(),
+                             contacts_.first_query()};
   if (reads_settings_)
     queries.push_back(query::of_row(keys::settings(shard)));
   io_.load_unconfirmed(std::move(queries), [this](const rows& x) {
@@ -100,15 +93,11 @@ void inbox::start(moment now, actions& out) {
       state_.listed.load(state_.id, *state_.account);
       state_.cataloged = catalog::entries{*state_.account};
     }
-    for (auto& row : x.results[2])
-      if (auto contact = record::decode<record::contact>(row.value.bytes())) {
-        presence_.on(*contact);
-        if (is_to_forget(*contact, state_.now.earliest()))
-          contacts_.when_known([] {}); // Reading them deletes it.
-      }
     if (reads_settings_)
-      system().settings.load(x.results[3]);
-    store_.load(x.results[1], [this] { pushes_.load([this] { take_early_events(); }); });
+      take_settings_row(x.results[3], state_.settings, *state_.out);
+    contacts_.start(x.results[2], [this, list = x.results[1]] {
+      store_.load(list, [this] { pushes_.load([this] { take_early_events(); }); });
+    });
   });
 }
 
@@ -119,7 +108,7 @@ void inbox::take_early_events() {
   holds_events_ = false;
   auto events = std::exchange(early_, {});
   for (auto at = events.begin(); at != events.end(); ++at)
-    if (end_.has_begun())
+    if (state_.is_being_deleted)
       take_while_ending(*at);
     else if (is_ready(*at, {at + 1, events.end()}))
       at->visit([this](auto& x) { take(std::move(x)); });
@@ -139,7 +128,9 @@ bool inbox::is_ready(const inbox_event& x, std::span<const inbox_event> later) {
   auto is_plain =
     state_.account && state_.account->tenant.empty() && state_.tenant_policy.is_of_none();
   holds_events_ = holds_events_ || !(is_plain || member_.ready(x, [this] { take_early_events(); }))
-                  || (indexed && !has_entries_for(x, later));
+                  || (has_app_words(state_.settings)
+                      && !member_.knows_app_words(x, [this] { take_early_events(); }))
+                  || (indexed && !has_entries_for(x, later)) || !knows_kept_mute(x);
   return !holds_events_;
 }
 
@@ -171,7 +162,9 @@ bool inbox::has_entries_for(const inbox_event& x, std::span<const inbox_event> l
 
 /// Lets the parts continue whose work may have become possible in this step.
 void inbox::go_on() {
-  if (!loaded_ || failed() || end_.has_begun())
+  if (rare_)
+    rare_->jobs.go_on();
+  if (!loaded_ || failed() || state_.is_being_deleted)
     return;
   member_.meter_activity();
   heads_.go_on();
@@ -218,18 +211,20 @@ void inbox::finish_empty_commits() {
 }
 
 void inbox::handle(inbox_event& event) {
-  if (end_.has_begun() && !failed())
-    return take_while_ending(event);
+  if (state_.is_being_deleted && !failed()) {
+    take_while_ending(event);
+    return go_on();
+  }
   if (!failed() && !std::holds_alternative<tick>(event) && !(loaded_ && is_ready(event))) {
     if (early_.size() < limits::backlog)
       early_.push_back(std::move(event));
     return;
   }
   event.visit([this](auto& x) { take(std::move(x)); });
-  if (failed() || end_.has_begun())
-    return;
-  cursors_.tick();
-  receipts_.tick();
+  if (!failed() && !state_.is_being_deleted) {
+    cursors_.tick();
+    receipts_.tick();
+  }
   go_on();
 }
 
@@ -237,7 +232,7 @@ void inbox::handle(const committed& event) {
   io_.take(event);
   if (event.code != ec::none)
     fail(event.code);
-  else if (end_.is_done() && !failed())
+  else if (state_.is_being_deleted && rare_->deletion.is_done() && !failed())
     fail(ec::retry);
   go_on();
 }
@@ -253,6 +248,7 @@ void inbox::handle(const rows& event) {
 
 template <class Event>
 void inbox::take(Event&& x) {
+  writer_io::reserve_scope reserve{io_, frees_space(x)};
   if constexpr (requires { rare_->closing.turns_away(x); })
     if (!state_.is_open() && rare().closing.turns_away(x))
       return;
@@ -273,6 +269,7 @@ void inbox::on(requests&& x) {
   auto thrown_out = let_in_before && !is_here();
   for (auto& item : x.items) {
     waiting_request waiting{x.from, std::move(item)};
+    writer_io::reserve_scope reserve{io_, frees_space(waiting)};
     if (failed())
       io_.refuse(waiting, state_.failure);
     else if (auto wrong = authorize_forwarded(*x.from, waiting.what.body); wrong != ec::none)
@@ -308,6 +305,8 @@ void inbox::decide(const waiting_request& x) {
 
 void inbox::on(const show& x) {
   state_.show_everywhere(x);
+  if (x.live)
+    introduce_live_sender(state_, io_, x.bytes);
 }
 
 void inbox::on(const hashed& x) {
@@ -318,7 +317,7 @@ void inbox::on(const check_user& x) {
   state_.use();
   if (member_.turns_away(x))
     return;
-  contacts_.when_known([this, x] {
+  contacts_.when_counted([this, x] {
     constexpr std::chrono::microseconds young_for = limits::young_account_for;
     user_checked what{state_.id, state_.is_open(), !state_.places.has_place_for_room()};
     what.chats_full = !state_.places.has_place_for_chat();
@@ -331,10 +330,12 @@ void inbox::on(const check_user& x) {
     what.young =
       state_.account && state_.now.trusted() < state_.account->created + young_for.count();
     what.write = state_.privacy().write;
-    what.locked = what.exists && state_.is_locked();
+    what.locked = what.exists && (state_.is_locked() || state_.is_deactivated());
     what.service = what.exists && state_.account->role == record::role::service;
     what.confined = state_.is_confined();
     what.denied = state_.denied();
+    what.in_default_directory =
+      state_.account && state_.account->directory == app_of(state_.settings).directory;
     what.outsider = x.as_outsider;
     what.closed = state_.account && !state_.is_open();
     what.has_keys = what.exists
@@ -372,27 +373,17 @@ void inbox::on(const contact_news& x) {
 }
 
 void inbox::on(const token_news& x) {
-  if (failed())
-    return;
-  if (x.what.what == record::token_claim::verb::drop)
+  if (!failed())
     pushes_.drop(x);
-  else
-    system().owners.take(x);
 }
 
-void inbox::on(const tenant_news& x) {
-  using enum record::tenant_order::verb;
+void inbox::on(const job_news& x) {
+  using enum record::job_order::verb;
   if (failed())
     return;
   state_.use();
   auto what = x.what.what;
-  if (what == announce || what == go_on)
-    system().tenant.take(x);
-  else if (what == fold_usage || what == end_usage)
-    system().usage.take(x);
-  else if (what == build_catalog)
-    system().backfill.begin();
-  else if (what == erase_account || what == account_purged)
+  if (what == erase_account || what == account_purged)
     rare().erasure.take(x);
   else if (what == shut_out || what == end_user)
     follow_tenant(x);
@@ -401,16 +392,16 @@ void inbox::on(const tenant_news& x) {
 }
 
 /// An order that a slow link has kept must not touch a tenant that was resumed or made again.
-void inbox::follow_tenant(const tenant_news& x) {
+void inbox::follow_tenant(const job_news& x) {
   auto is_own = state_.tenant() == x.what.tenant;
   auto is_deleted = state_.tenant_policy.state() == wire::tenant_state::deleting;
   if (is_own
       && state_.tenant_policy.why_closed() != ec::none) // At `revoked` devices drop their cache.
     disconnect(state_.devices_online(), is_deleted ? ec::revoked : ec::locked);
-  auto ends = x.what.what == record::tenant_order::verb::end_user;
+  auto ends = x.what.what == record::job_order::verb::end_user;
   if (ends && is_own) {
     if (is_deleted && !rare().erasure.is_releasing())
-      end_.begin(x);
+      rare().deletion.begin(x.confirms);
     return;
   }
   auto confirm = [this, done = x.confirms] {
@@ -438,8 +429,6 @@ void inbox::on(const tick& x) {
   store_.tick();
   probe_.tick();
   list_.tick();
-  if (system_)
-    system_->tenant.tick();
   if (x.skipped) {
     contacts_.expect_next();
     pushes_.forget_rates();
@@ -451,30 +440,29 @@ void inbox::on(const tick& x) {
 }
 
 std::chrono::microseconds inbox::next_deadline() const {
-  if (end_.has_begun())
-    return never;
-  return earliest(system_ ? system_->tenant.deadline() : never, store_.deadline(),
-                  probe_.deadline(), list_.deadline(), heads_.deadline(), cursors_.deadline(),
-                  receipts_.deadline(), presence_.deadline(), delivery_.deadline(),
-                  rests_.deadline(), pushes_.deadline(),
+  auto of_jobs = rare_ ? rare_->jobs.runner.deadline() : never;
+  if (state_.is_being_deleted)
+    return of_jobs;
+  return earliest(of_jobs, store_.deadline(), probe_.deadline(), list_.deadline(),
+                  heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
+                  presence_.deadline(), delivery_.deadline(), rests_.deadline(), pushes_.deadline(),
                   state_.devices.empty() ? passivation_at() : contacts_.deadline());
 }
 
 bool inbox::idle(moment now) const {
-  return loaded_ && (!system_ || system_->tenant.deadline() == never) && state_.devices.empty()
-         && io_.idle() && (!rare_ || rare_->files.idle()) && heads_.idle() && receipts_.idle()
+  return loaded_ && !has_jobs() && state_.devices.empty() && io_.idle()
+         && (!rare_ || rare_->files.idle()) && heads_.idle() && receipts_.idle()
          && cursors_.deadline() == never && (rests_.deadline() == never || !store_.may_write())
          && presence_.idle() && pushes_.idle() && now.steady >= forgotten_at();
 }
 
 /// Notifications may go on long after that. Their own deadlines and results bring the next step.
 std::chrono::microseconds inbox::passivation_at() const noexcept {
-  return pushes_.idle() ? forgotten_at() : never;
+  return pushes_.idle() && !has_jobs() ? forgotten_at() : never;
 }
 
 std::chrono::microseconds inbox::forgotten_at() const noexcept {
-  return std::max({state_.last_used + limits::inbox_idle, logins_.guesses_forgotten_at(),
-                   rare_ ? rare_->copies.needed_until() : std::chrono::microseconds{}});
+  return std::max(state_.last_used + limits::inbox_idle, logins_.guesses_forgotten_at());
 }
 
 void inbox::fail(ec code) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/inbox/case_search.hpp"
 #include "actors/core/inbox/delivery/cursor_writer.hpp"
 #include "actors/core/inbox/delivery/delivery.hpp"
 #include "actors/core/inbox/delivery/receipt_queue.hpp"
@@ -7,16 +8,15 @@
 #include "actors/core/inbox/erasing/account_erasure.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/erasing/unlisted_limit.hpp"
+#include "actors/core/inbox/erasing/user_deletion.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/inbox_state.hpp"
 #include "actors/core/inbox/list/absence_probe.hpp"
 #include "actors/core/inbox/list/conversation_heads.hpp"
 #include "actors/core/inbox/list/conversation_requests.hpp"
-#include "actors/core/inbox/listing.hpp"
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/inbox/logins/logins.hpp"
 #include "actors/core/inbox/logins/online_sessions.hpp"
-#include "actors/core/inbox/nobody/system_state.hpp"
 #include "actors/core/inbox/notification_feed.hpp"
 #include "actors/core/inbox/owned_files.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
@@ -31,13 +31,13 @@
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/inbox/push/pushes.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
-#include "actors/core/inbox/tenants/user_end.hpp"
 #include "schema/limits/delivery.hpp"
 
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace parley::core {
@@ -167,22 +167,29 @@ private:
   struct rare_parts {
     explicit rare_parts(inbox& owner);
 
+    writer_jobs jobs;
     owned_files files;
-    held_copies copies;
     notification_feed feed;
     account_closing closing;
-    core::listing listing;
+    case_search cases;
     core::privacy privacy;
     core::erasing erasing;
     core::finder finder;
     public_keys keys;
     user_vault vault;
     account_erasure erasure;
+    user_deletion deletion;
     user_export exports;
+
+    /// What knows_kept_mute has read for the next membership: the end of the mute, or 0.
+    std::optional<std::pair<conversation_id, time_us>> kept_mute;
   };
 
   rare_parts& rare();
-  system_state& system();
+
+  bool has_jobs() const noexcept {
+    return rare_ && rare_->jobs.runner.size() != 0;
+  }
 
   void handle(inbox_event& event);
   void handle(const committed& event);
@@ -204,18 +211,12 @@ private:
   template <class F>
   auto ask_all(F f) {
     auto lazily = [this](auto part) { return [this, part]() -> auto& { return rare().*part; }; };
-    auto of_system = [this](auto part) {
-      return [this, part]() -> auto& { return system().*part; };
-    };
     return f(delivery_, conversations_, contacts_, presence_, lazily(&rare_parts::files), logins_,
              devices_, sessions_, profile_, lazily(&rare_parts::feed), quiet_,
-             lazily(&rare_parts::closing), lazily(&rare_parts::listing),
-             lazily(&rare_parts::privacy), limits_, lazily(&rare_parts::erasing),
-             of_system(&system_state::settings), of_system(&system_state::dispatcher), app_users_,
-             of_system(&system_state::id_secret), lazily(&rare_parts::finder),
-             lazily(&rare_parts::keys), lazily(&rare_parts::vault), pushes_,
-             of_system(&system_state::tenant), rests_, list_, lazily(&rare_parts::erasure),
-             lazily(&rare_parts::exports));
+             lazily(&rare_parts::closing), lazily(&rare_parts::cases), lazily(&rare_parts::privacy),
+             limits_, lazily(&rare_parts::erasing), app_users_, lazily(&rare_parts::finder),
+             lazily(&rare_parts::keys), lazily(&rare_parts::vault), pushes_, rests_, list_,
+             lazily(&rare_parts::erasure), lazily(&rare_parts::exports));
   }
 
   // What concerns several parts.
@@ -232,13 +233,16 @@ private:
   void on(const hashed& x);
   void on(const unsure& x);
   void on(const reachable& x);
+  void on(const changed_profiles& x);
   void on(const tick& x);
   void on(const command& x);
   void on(const token_news& x);
-  void on(const tenant_news& x);
-  void follow_tenant(const tenant_news& x);
+  void on(const job_news& x);
+  void follow_tenant(const job_news& x);
   bool is_ready(const inbox_event& x, std::span<const inbox_event> later = {});
   bool has_entries_for(const inbox_event& x, std::span<const inbox_event> later);
+  bool knows_kept_mute(const inbox_event& x);
+  void restore_mute(conversation_id id, record::mailbox& box, effect& change);
   void take_while_ending(const inbox_event& x);
 
   // Devices (inbox_devices.cpp).
@@ -263,16 +267,17 @@ private:
   void with_oldest(record::list_place among, void (inbox::*use)(conversation_id));
   void leave_as_guest(conversation_id id);
   void forget_past(conversation_id id);
-  void drop_conversation(const tenant_news& x);
+  void drop_conversation(const job_news& x);
   void enters_late(conversation_id id, list_entry& x, ordinal_t before);
 
   // What operators ask (inbox_commands.cpp).
   void execute(uint64_t ticket, const inspect_state& x);
   void execute(uint64_t ticket, const passivate& x);
-  void execute(uint64_t ticket, const lock_account& x);
-  void execute(uint64_t ticket, const suspend_account& x);
-  void execute(uint64_t ticket, const reset_password& x);
-  void execute(uint64_t ticket, const change_service_token& x);
+  void execute(uint64_t ticket, const resolve_name& x);
+  void execute(const command& order, const lock_account& x);
+  void execute(const command& order, const suspend_account& x);
+  void execute(const command& order, const reset_password& x);
+  void execute(const command& order, const change_service_token& x);
   void execute(uint64_t ticket, const disconnect_devices& x);
   void execute(uint64_t ticket, const revoke_access& x);
   facts describe() const;
@@ -288,7 +293,6 @@ private:
   inbox_state state_;
   inbox_io io_;
   tenant_member member_;
-  user_end end_;
   pushes pushes_;
   online_sessions sessions_;
   presence presence_;
@@ -312,7 +316,6 @@ private:
   unlisted_limit unlisted_;
   app_users app_users_;
   std::unique_ptr<rare_parts> rare_;
-  std::unique_ptr<system_state> system_;
 
   file_rules file_rules_;
   bool keeps_notices_ = false;

@@ -31,18 +31,19 @@ size_t inbox::open() const noexcept {
 }
 
 void inbox::on(const command& x) {
-  auto needs_account = !is_any<add_key, erase_file, erase_unlisted, count_erasures, list_cases,
-                               resolve_name, show_usage, suspend_tenant>(*x.what)
-                       && !is_of_webhooks(*x.what) && !is_of_settings(*x.what);
+  auto needs_account = !is_any<add_key>(*x.what);
   if ((needs_account && !state_.account) || (state_.failed() && travels(*x.what)))
     return state_.out->outcomes.push_back(
       {x.ticket, state_.failed() ? state_.failure : ec::unknown_user});
   auto decided = x.what->visit([this, &x](const auto& what) {
-    if constexpr (requires { this->execute(x.ticket, what); }) {
+    if constexpr (requires { this->execute(x, what); }) {
+      execute(x, what);
+      return true;
+    } else if constexpr (requires { this->execute(x.ticket, what); }) {
       execute(x.ticket, what);
       return true;
     }
-    return ask_all([&](auto&&... parts) { return (executed_by(parts, x.ticket, what) || ...); });
+    return ask_all([&](auto&&... parts) { return (executed_by(parts, x, what) || ...); });
   });
   if (!decided)
     state_.out->outcomes.push_back({x.ticket, ec::unsupported});
@@ -61,7 +62,13 @@ void inbox::execute(uint64_t ticket, const passivate&) {
   state_.out->outcomes.push_back({ticket, state_.failure, describe()});
 }
 
-void inbox::execute(uint64_t ticket, const lock_account& x) {
+void inbox::execute(uint64_t ticket, const resolve_name& x) {
+  state_.out->outcomes.push_back(
+    {ticket, x.text.empty() ? state_.failure : ec::malformed, {{"name", state_.account->name}}});
+}
+
+void inbox::execute(const command& order, const lock_account& x) {
+  auto ticket = order.ticket;
   if (state_.failed())
     return state_.out->outcomes.push_back({ticket, state_.failure});
   state_.account->locked_until = x.until;
@@ -73,39 +80,42 @@ void inbox::execute(uint64_t ticket, const lock_account& x) {
     io_.tell_webhooks(event_type::user_locked, {{"until", "forever"}});
   else
     io_.tell_webhooks(event_type::user_locked, {{"until", fact::moment{x.until}}});
-  io_.commit(state_.account_row(), [this, ticket] {
+  io_.commit(io_.audited(order, state_.account_row()), [this, ticket] {
     if (state_.is_locked())
       disconnect(state_.devices_online(), ec::locked);
     state_.out->outcomes.push_back({ticket, ec::none, describe()});
   });
 }
 
-void inbox::execute(uint64_t ticket, const suspend_account& x) {
+void inbox::execute(const command& order, const suspend_account& x) {
+  auto ticket = order.ticket;
   if (state_.account->role == record::role::service) // A moderator must not stop the app's backend.
     return state_.out->outcomes.push_back({ticket, ec::forbidden});
-  execute(ticket, lock_account{std::max(x.until, state_.account->locked_until)});
+  execute(order, lock_account{std::max(x.until, state_.account->locked_until)});
 }
 
-void inbox::execute(uint64_t ticket, const reset_password& x) {
+void inbox::execute(const command& order, const reset_password& x) {
+  auto ticket = order.ticket;
   if (state_.failed())
     return state_.out->outcomes.push_back({ticket, state_.failure});
   if (auto code = check_new_password(x.password); code != ec::none)
     return state_.out->outcomes.push_back({ticket, code});
-  io_.hash(x.password, {}, [this, ticket](const hashed& done) {
+  io_.hash(x.password, {}, [this, order, ticket](const hashed& done) {
     if (done.code != ec::none)
       return state_.out->outcomes.push_back({ticket, done.code});
     state_.account->password_hash = done.hash;
     std::vector<device_id> all;
     for (auto& known : state_.account->devices)
       all.push_back(known.id);
-    io_.commit(devices_.forget(all), [this, ticket, all] {
+    io_.commit(io_.audited(order, devices_.forget(all)), [this, ticket, all] {
       disconnect(all, ec::revoked);
       state_.out->outcomes.push_back({ticket, ec::none, describe()});
     });
   });
 }
 
-void inbox::execute(uint64_t ticket, const change_service_token& x) {
+void inbox::execute(const command& order, const change_service_token& x) {
+  auto ticket = order.ticket;
   auto& account = *state_.account;
   auto code = account.name == service_name && state_.is_open() ? state_.failure : ec::forbidden;
   if (code == ec::none && (!x.ends || x.only != 0))
@@ -119,7 +129,7 @@ void inbox::execute(uint64_t ticket, const change_service_token& x) {
   auto change = x.ends ? devices_.forget(gone) : state_.account_row();
   auto result = x.ends ? fact{"tokens-ended", valid - valid_token_names(account).size()}
                        : fact{"token", to_hex(account.renewed_token)};
-  io_.commit(std::move(change), [this, ticket, gone, result] {
+  io_.commit(io_.audited(order, std::move(change)), [this, ticket, gone, result] {
     auto ended = gone;
     for (auto& online : state_.devices)
       if (has_token_ended(*state_.account, online.who->token))
@@ -134,7 +144,8 @@ void inbox::execute(uint64_t ticket, const disconnect_devices& x) {
   if (x.device)
     std::erase_if(online, [&x](device_id id) { return id != x.device; });
   disconnect(online, ec::kicked);
-  state_.out->outcomes.push_back({ticket, state_.failure, {{"disconnected", online.size()}}});
+  state_.out->outcomes.push_back(
+    {ticket, state_.failure, state_.with_tenant({{"disconnected", online.size()}})});
 }
 
 void inbox::execute(uint64_t ticket, const revoke_access& x) {
@@ -187,6 +198,8 @@ facts inbox::describe(uint64_t unread) const {
     result.emplace_back("tenant", state_.account->tenant);
   if (!state_.account->rights.empty())
     result.emplace_back("rights", state_.account->rights);
+  if (state_.account->deactivated)
+    result.emplace_back("deactivated", true);
   if (state_.account->locked_by_app)
     result.push_back({"locked-by-app", true});
   else if (state_.is_locked() && state_.account->locked_until != lock_account::for_good)
@@ -214,6 +227,7 @@ fact inbox::describe(const record::api_key& x) {
           {{"scopes", scope::in_words(x.scopes)},
            {"created", fact::moment{x.created}},
            {"last-used", fact::moment{x.last_used}},
+           {"expires", fact::moment{x.expires}},
            {"fingerprint", in_hex(token_name(x.token_hash))}}};
 }
 

@@ -11,6 +11,18 @@
 
 namespace parley::core {
 
+namespace {
+
+/// `from` is a login, or the caller that it has made.
+void copy_push_options(const auto& from, origin& to) {
+  to.row_updates = from.row_updates;
+  to.compact = from.compact;
+  to.profiles = from.profiles;
+  to.max_backlog = from.max_backlog;
+}
+
+} // namespace
+
 // -- they come ------------------------------------------------------------------------------
 
 void inbox::welcome(const waiting_request& x, origin&& caller, record::device& known,
@@ -24,10 +36,8 @@ void inbox::welcome(const waiting_request& x, origin&& caller, record::device& k
     }
   if (devices_.rules().second_of(known.kind) == second_login::replace_oldest)
     disconnect(devices_.rivals_of(known.id, known.kind), ec::displaced);
-  if (auto login = std::get_if<wire::login>(&x.what.body)) {
-    caller.row_updates = login->row_updates;
-    caller.max_backlog = login->max_backlog;
-  }
+  if (auto login = std::get_if<wire::login>(&x.what.body))
+    copy_push_options(*login, caller);
   auto& added = attach(std::move(caller), known, false);
   added.login_request = x.what.number;
   added.token = std::move(token);
@@ -42,8 +52,7 @@ void inbox::take_back(const origin& from) {
   auto now = state_.admit(current_credential(state_, from), from);
   now.caller.denied = from.denied; // The session has these until it is told of others.
   now.caller.signer = from.signer;
-  now.caller.row_updates = from.row_updates;
-  now.caller.max_backlog = from.max_backlog;
+  copy_push_options(from, now.caller);
   if (known == nullptr || now.refusal == ec::revoked || state_.is_online(from.device)
       || from.confined != state_.is_confined())
     state_.out->parcel_for(from.session).close = ec::retry;
@@ -252,6 +261,11 @@ void inbox::on(const pulse& x) {
   else if (sessions_.is_note_due())
     cursors_.write(); // The user is there and does nothing.
   tell_of_rights(state_);
+}
+
+void inbox::on(const changed_profiles& x) {
+  if (!failed())
+    push_changed_profiles(state_, io_, x);
 }
 
 void inbox::on(const reachable& x) {

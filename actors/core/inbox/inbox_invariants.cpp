@@ -51,18 +51,4 @@ void inbox::check_invariants() const {
   PARLEY_ASSERT(sessions.size() == state_.devices.size() && devices.size() == sessions.size());
 }
 
-void inbox_io::check_invariants() const {
-  PARLEY_ASSERT(durable_ <= appends_);
-  PARLEY_ASSERT(events_.empty()); // They belong into the append of their cause.
-  auto last = durable_ + 1;
-  for (auto& [append, then] : in_flight_) {
-    PARLEY_ASSERT(last <= append && append <= appends_);
-    last = append;
-  }
-  for (auto& x : concerned_)
-    PARLEY_ASSERT(durable_ < x.append && x.append <= appends_);
-  for (auto token : elsewhere_)
-    PARLEY_ASSERT(loads_.contains(token));
-}
-
 } // namespace parley::core

@@ -1,4 +1,5 @@
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/inbox/list/batched_read.hpp"
 #include "actors/core/inbox/list/list_layout.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
@@ -22,8 +23,11 @@ public:
     // nop
   }
 
-  bool needs_push(const list_entry& now) const noexcept {
-    return (had_unread_ && now.box.read_seq != read_) || (was_hidden_ && !now.hidden());
+  void push_changes(conversation_id id, const list_entry& now, list_answers& to) const {
+    if (was_hidden_ && !now.hidden())
+      to.push_soon(id);
+    else if (had_unread_ && now.box.read_seq != read_)
+      to.push_counts_soon(id);
   }
 
 private:
@@ -33,6 +37,37 @@ private:
 };
 
 } // namespace
+
+/// Returns false if a deleted direct chat may be returning, and its mute has to be read first.
+/// Otherwise its first message could notify.
+bool inbox::knows_kept_mute(const inbox_event& x) {
+  auto change = std::get_if<membership_change>(&x);
+  if (change == nullptr || change->kind != wire::conversation_kind::direct
+      || change->what.joined <= 1 || state_.format < record::format_with_jobs)
+    return true;
+  auto id = change->conversation;
+  if (state_.list.is_active(id) || (rare().kept_mute && rare().kept_mute->first == id))
+    return true;
+  auto take_row = [this, id](const rows& found) {
+    auto until = only_row<record::counter>(found.results[0]).value_or(record::counter{});
+    rare().kept_mute = {id, static_cast<time_us>(until.value)};
+    take_early_events();
+  };
+  io_.commit({}, [this, id, take_row] { // The removal of the chat may be under way.
+    io_.load_unconfirmed({query::of_row(keys::kept_mute(state_.id, id))}, take_row);
+  });
+  return false;
+}
+
+void inbox::restore_mute(conversation_id id, record::mailbox& box, effect& change) {
+  if (!rare_ || !rare_->kept_mute || rare_->kept_mute->first != id)
+    return;
+  if (auto until = rare_->kept_mute->second; until != 0) {
+    box.settings.muted_until = until;
+    change.erase(keys::kept_mute(state_.id, id));
+  }
+  rare_->kept_mute.reset();
+}
 
 void inbox::on(const membership_change& x) {
   state_.use();
@@ -77,6 +112,9 @@ void inbox::on(const membership_change& x) {
   known.held_by = {};
   if (moves) { // Worth showing.
     box.since = state_.now.wall;
+    box.sort_time = x.what.sort_time;
+    known.thread_mentions = 0;
+    known.any_thread_mention = false;
     box.settings.hidden_below = 0;
   }
   if (enters || goes_on)
@@ -97,12 +135,13 @@ void inbox::on(const membership_change& x) {
   } else if (box.left != 0 && box.kind != wire::conversation_kind::direct) {
     box.read_seq = std::max(box.read_seq, headstart.read);
   }
+  effect change;
+  restore_mute(x.conversation, box, change);
   state_.places.count(box);
   if (goes_on && !enters)
     pushes_.before_return(x.conversation);
   else if (moves)
     pushes_.before_change(x.conversation);
-  effect change;
   state_.put_mailbox(change, x.conversation);
   if (x.what.title == deleted_name)
     state_.mark_for_purge(change);
@@ -212,18 +251,26 @@ void inbox::forget_past(conversation_id id) {
 }
 
 /// A deleted direct chat keeps the names of its users, and may have gone on before a late order.
-void inbox::drop_conversation(const tenant_news& x) {
+void inbox::drop_conversation(const job_news& x) {
   auto id = x.confirms.conversation;
-  auto is_chat = x.what.what == record::tenant_order::verb::forget_chat;
+  auto is_chat = x.what.what == record::job_order::verb::forget_chat;
   effect change;
   if (is_chat)
     note_unlisted(state_, id, change);
   else
     change.erase(keys::unlisted(state_.id, id));
   io_.commit(std::move(change), [] {});
-  auto is_deleted = [this, is_chat, head = x.what.number](list_entry& entry, effect& rows) {
+  auto is_deleted = [this, id, is_chat, head = x.what.number](list_entry& entry, effect& rows) {
     state_.mark_for_purge(rows);
-    return !is_chat || !has_stay(entry.box) || entry.box.joined <= head;
+    rows.frees = true; // The index is written outside of this event.
+    if (is_chat && has_stay(entry.box) && entry.box.joined > head)
+      return false;
+    if (is_chat && entry.box.is_muted(state_.now.trusted()) && state_.is_open()
+        && state_.format >= record::format_with_jobs)
+      rows.put(
+        keys::kept_mute(state_.id, id),
+        record::encode(record::counter{static_cast<uint64_t>(entry.box.settings.muted_until)}));
+    return true;
   };
   index_.remove(id, is_deleted, [this, id, done = x.confirms] {
     state_.out->tell_relay(shard_of(id), done);
@@ -238,8 +285,7 @@ void inbox::on(const new_messages& x) {
   auto& [id, known] = *at;
   row_watch before{known};
   delivery_.take(x, known);
-  if (before.needs_push(known))
-    list_.push_soon(id);
+  before.push_changes(id, known, list_);
 }
 
 /// The head is asked for only when a request needs it, because a large room tells many inboxes.
@@ -270,11 +316,19 @@ void inbox::on(const head& x) {
   if (x.has_own) { // Also a second time: the first may have answered an earlier question.
     known->own_known = true;
     known->own_upto = std::max(known->own_upto, x.seq);
+    auto mentions =
+      static_cast<uint8_t>(std::ranges::count_if(x.thread_mentions, [this](user_id by) {
+        return presence_.is_among(by, state_.privacy().mention);
+      }));
+    has_changed |= std::exchange(known->thread_mentions, mentions) != mentions;
+    known->any_thread_mention = !x.thread_mentions.empty();
     cursors_.note_own(x.conversation, *known, x.own_seq, x.own_ordinal);
     receipts_.compare(x.conversation, *known, x.told);
   }
-  if (had_head && (has_changed || before.needs_push(*known)))
+  if (had_head && has_changed)
     list_.push_soon(x.conversation);
+  else if (had_head)
+    before.push_changes(x.conversation, *known, list_);
   list_.expect_end_of_mute(*known);
   heads_.settle(x.conversation);
 }

@@ -43,6 +43,12 @@ complaint inbox_state::why_shut_out(const origin& from) const {
   return why_locked_out(status_of_account(), from.tenant);
 }
 
+facts inbox_state::with_tenant(facts x) const {
+  if (!tenant().empty())
+    x.emplace_back("tenant", tenant());
+  return x;
+}
+
 right_set inbox_state::denied() const {
   if (!account || account->role != record::role::person)
     return 0;
@@ -65,9 +71,11 @@ account_status inbox_state::status_of_account() const {
           .tenant = account->tenant,
           .open = is_open(),
           .locked = is_locked(),
+          .deactivated = account->deactivated,
           .confined = is_confined(),
           .denied = denied(),
-          .tenant_closed = tenant_policy.why_closed()};
+          .tenant_closed = tenant_policy.why_closed(),
+          .moderator = account->moderator};
 }
 
 admission inbox_state::admit(const credential& proof, const origin& connection) const {
@@ -92,7 +100,7 @@ effect inbox_state::account_row() {
 void inbox_state::meter_account(effect& to) {
   if (account->tenant.empty() || format < record::format_with_lifecycle)
     return;
-  auto counts = is_open() && account->role == record::role::person;
+  auto counts = is_open() && !account->deactivated && account->role == record::role::person;
   if (std::exchange(account->metered, counts) != counts)
     put_usage(to, tenant_tag(account->tenant), {.users = counts ? 1 : -1});
 }

@@ -8,34 +8,23 @@
 #include "actors/core/inbox/people/stranger_rules.hpp"
 #include "actors/core/policy/policy_view.hpp"
 #include "actors/core/timeline/directories.hpp"
+#include "actors/core/writer/writer_state.hpp"
 #include "schema/rows/catalog.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <vector>
 
 namespace parley::core {
 
 /// What an inbox knows of its user. All parts of the inbox read it.
-struct inbox_state {
-  inbox_state(user_id id, uint64_t epoch) : id(id), epoch(epoch) {
-    // nop
-  }
+struct inbox_state : writer_state {
+  using writer_state::writer_state;
 
-  // Of the step that is being taken.
-  actions* out = nullptr;
-  moment now;
-
-  user_id id;
-  uint64_t epoch;         ///< In which the inbox woke.
-  uint64_t led_epoch = 0; ///< In which this node now believes to lead the shard; 0: it does not.
-  ec failure = ec::none;
-  bool writes_fail = false; ///< The disk has refused the last write, so notifications wait.
-  bool is_behind = false;   ///< Its shard is, so acknowledgements may be late.
-  bool in_cluster = false;
-  bool has_logged_in = false;                ///< For requests only, in this step.
-  uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.
-  settings_ptr settings;
+  bool is_being_deleted = false; ///< With its tenant. It takes no event any more.
+  bool is_behind = false;        ///< Its shard is, so acknowledgements may be late.
+  bool has_logged_in = false;    ///< For requests only, in this step.
   std::vector<online_device> devices;
   conversation_list list;
   list_places places; ///< How many conversations there may be.
@@ -43,13 +32,11 @@ struct inbox_state {
   directory_rows listed;
   catalog::entries cataloged;
   policy_view tenant_policy; ///< Of the account's tenant, or without one of the request's.
-  policy_board* policies = nullptr;
+  std::unique_ptr<policy_view> app_policy; ///< Once a display name has needed the app's words.
   std::optional<uint64_t>
     tenant_users; ///< If a quota needs it to make the account, and it is known.
   stranger_rules strangers;
   const token_keys* signing = &token_keys::none();
-  time_us ordered_at = 0; ///< The last time that numbered an outbox row of this inbox.
-  std::chrono::microseconds last_used{}; ///< When somebody needed the inbox.
   uint32_t notes_added = 0;  ///< By note_unlisted, since unlisted_limit has counted them.
   uint32_t vault_writes = 0; ///< In this life of the inbox.
   time_us last_ticket = 0;
@@ -57,14 +44,6 @@ struct inbox_state {
   /// Returns a number that tells the answer to a question from those to all earlier ones.
   time_us next_ticket() noexcept {
     return last_ticket = std::max(last_ticket + 1, now.wall);
-  }
-
-  bool failed() const noexcept {
-    return failure != ec::none;
-  }
-
-  void use() noexcept {
-    last_used = now.steady;
   }
 
   /// Null if the session is not that of a device that is online.
@@ -83,12 +62,19 @@ struct inbox_state {
   /// Whether an operator or a backend keeps the user out.
   bool is_locked() const;
 
+  bool is_deactivated() const noexcept {
+    return account && account->deactivated;
+  }
+
   /// Returns why somebody who has shown the right credentials is not let in.
   complaint why_shut_out(const origin& from) const;
 
   std::string_view tenant() const noexcept {
     return account ? account->tenant : std::string_view{};
   }
+
+  /// Adds the fact `tenant` if there is one. The audit log takes it from a command's outcome.
+  facts with_tenant(facts x) const;
 
   /// Returns the rights that the user lacks.
   right_set denied() const;
@@ -114,9 +100,11 @@ struct inbox_state {
   /// Puts a change of the usage of the tenant with this tenant_tag().
   void put_usage(effect& to, uint64_t tenant, const record::usage& change);
 
-  /// Lets the next purge of each replica rewrite the files that have rows of this user.
-  void mark_for_purge(effect& to) const {
-    to.erase(keys::purge_mark(id));
+  /// Erases the row of one of the user's files, and its entry in the index.
+  void erase_file_row(effect& to, file_id file) const {
+    to.erase(keys::kept_file(id, file));
+    if (format >= record::format_with_jobs)
+      to.erase(keys::file_index(id, file));
   }
 
   /// Puts the row of an active conversation. Whoever writes `durable` rows must not drop them.

@@ -1,10 +1,8 @@
 #include "actors/core/inbox/notification_feed.hpp"
 
-#include "actors/core/base/page.hpp"
 #include "actors/core/inbox/list/mentions.hpp"
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
-#include "actors/core/timeline/named_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
@@ -15,12 +13,6 @@
 #include <set>
 
 namespace parley::core {
-
-notification_feed::notification_feed(inbox_state& state, inbox_io& io, presence& people,
-                                     held_copies& copies)
-    : state_(state), io_(io), people_(people), copies_(copies) {
-  // nop
-}
 
 void notification_feed::on(const absence_note& x) {
   state_.use();
@@ -36,8 +28,9 @@ void notification_feed::on(const absence_note& x) {
   auto& box = at->second.box;
   auto is_heard = keeps_ || (state_.settings && state_.settings->wants(event_type::user_away));
   auto is_person = state_.account && state_.account->role == record::role::person;
-  auto wanted = is_heard && is_person && state_.devices.empty() && box.left == 0
-                && box.read_seq < x.what.seq && !box.is_muted(state_.now.trusted());
+  auto wanted = is_heard && is_person && !state_.is_deactivated() && state_.devices.empty()
+                && box.left == 0 && box.read_seq < x.what.seq
+                && !box.is_muted(state_.now.trusted());
   auto sender = user_of(x.what.sender);
   auto may_mention = people_.is_among(sender, state_.privacy().mention);
   if (!wanted || people_.has_blocked(sender)
@@ -57,7 +50,7 @@ void notification_feed::on(const absence_note& x) {
 
 void notification_feed::write(const absence_note& x, uint32_t mentions, uint64_t gone,
                               std::function<void()> then) {
-  if (!state_.is_open()) // It may have been closed during the read.
+  if (!state_.is_open() || state_.is_deactivated()) // It may have changed during the read.
     return io_.commit({}, std::move(then));
   auto& box = state_.list.at(x.conversation).box;
   auto unread = x.what.ordinal - std::min(x.what.ordinal, box.read_ordinal + gone);
@@ -105,55 +98,8 @@ void notification_feed::tell_webhooks(const record::notification& x) {
                     x.conversation);
 }
 
-void notification_feed::decide(const waiting_request& x, const wire::read_notices& body) {
-  if (!keeps_)
-    return io_.refuse(x, ec::unsupported);
-  query page{keys::notices({body.shard}), rows_of_page(body.limit), limits::page_bytes};
-  io_.load({page}, [this, x, with_ids = body.app_ids](const rows& found) {
-    std::vector<record::notification> notices;
-    for (auto& row : found.results[0])
-      if (auto notice = record::decode<record::notification>(row.value.bytes()))
-        notices.push_back(*std::move(notice));
-    if (!with_ids || notices.empty())
-      return show(x, notices, {});
-    named_ids named;
-    for (auto& notice : notices) {
-      named.add_user(notice.name);
-      named.add_user(notice.sender);
-      named.rooms.insert(notice.conversation);
-    }
-    io_.load_elsewhere(named.queries(),
-                       [this, x, notices](const rows& more) { show(x, notices, more); });
-  });
-}
-
-void notification_feed::show(const waiting_request& x,
-                             const std::vector<record::notification>& notices, const rows& named) {
-  if (named.code != ec::none)
-    return io_.answer(x, wire::make_error(ec::retry));
-  auto known = named_rows::of(named);
-  wire::notices_page result;
-  for (auto& what : notices)
-    result.notices.push_back({{what.time, what.user, what.conversation, what.seq},
-                              what.name,
-                              what.kind,
-                              what.title,
-                              what.sender,
-                              what.unread,
-                              what.mentions,
-                              what.mentioned,
-                              known.id_of(what.name),
-                              known.id_of(what.sender),
-                              known.key_of(what.conversation)});
-  io_.answer_from_memory(x, std::move(result));
-}
-
-void notification_feed::decide(const waiting_request& x, const wire::confirm_notices& body) {
-  effect done;
-  for (auto& at : body.notices)
-    done.erase(keys::notification(at.time, at.user, at.conversation, at.seq));
-  copies_.note_deletions(done);
-  io_.commit_for(x, std::move(done), [this, x] { io_.answer(x, wire::done{}); });
+void notification_feed::decide(const waiting_request& x, const wire::confirm_notices&) {
+  io_.answer_from_memory(x, wire::done{});
 }
 
 } // namespace parley::core

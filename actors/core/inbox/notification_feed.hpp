@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/core/inbox/erasing/held_copies.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
 #include "actors/core/inbox/people/presence.hpp"
 
@@ -14,7 +13,8 @@ namespace parley::core {
 /// notification stands there until a service confirms it.
 class notification_feed {
 public:
-  notification_feed(inbox_state& state, inbox_io& io, presence& people, held_copies& copies);
+  notification_feed(inbox_state& state, inbox_io& io, presence& people)
+      : state_(state), io_(io), people_(people) {}
 
   /// Whether the operator wants one.
   void keep(bool yes) noexcept {
@@ -22,19 +22,17 @@ public:
   }
 
   void on(const absence_note& x);
-  void decide(const waiting_request& x, const wire::read_notices& body);
+
+  /// Only one without notices comes here. Others go to the keeper of their shard.
   void decide(const waiting_request& x, const wire::confirm_notices& body);
 
 private:
   void write(const absence_note& x, uint32_t mentions, uint64_t gone, std::function<void()> then);
-  void show(const waiting_request& x, const std::vector<record::notification>& notices,
-            const rows& named);
   void tell_webhooks(const record::notification& x);
 
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;
-  held_copies& copies_;
   bool keeps_ = false;
 };
 

@@ -6,6 +6,7 @@
 #include "schema/limits/engine.hpp"
 #include "schema/limits/files.hpp"
 
+#include "actors/core/jobs/purge.hpp"
 #include "schema/tenants.hpp"
 #include <algorithm>
 #include <map>
@@ -193,6 +194,12 @@ effect owned_files::added(const file_held& x, const rows& found) {
   kept.since = state_.now.trusted();
   effect change;
   change.put(keys::kept_file(state_.id, x.file.id()), record::encode(kept));
+  if (state_.format >= record::format_with_jobs) {
+    change.put(keys::file_index(state_.id, x.file.id()), record::encode(record::kept_file{x.file}));
+    if (x.to.tenant != 0) // If the service never sends it, nothing else ties it to the tenant.
+      note_deleted_file(subject_of_tenant(x.to.tenant), state_.id, x.file, shard_of(state_.id),
+                        kept.since, change);
+  }
   if (!found.results[own_claim_row].empty())
     return change;
   auto tenant = x.to.tenant;
@@ -282,6 +289,8 @@ void owned_files::answer(const check_file& x, bool kept) {
 
 void owned_files::on(const naming_change& x) {
   state_.use();
+  if (std::ranges::any_of(x.files, &record::named_file::release))
+    return release_for_erasure(x);
   std::vector<query> queries;
   for (auto& y : x.files) {
     queries.push_back(row_at(keys::naming(state_.id, x.conversation, y.seq)));
@@ -294,6 +303,17 @@ void owned_files::on(const naming_change& x) {
     };
     return {renamed(x, found), confirm};
   });
+}
+
+/// The erasure of a conversation or a tenant deletes the bytes next.
+void owned_files::release_for_erasure(const naming_change& x) {
+  std::vector<file_ref> files;
+  std::ranges::transform(x.files, std::back_inserter(files), &record::named_file::file);
+  release_at_once(
+    files, [](const auto&, effect&) {},
+    [this, done = outbox_confirmed{x.conversation, x.version, state_.id}] {
+      state_.confirm(done);
+    });
 }
 
 /// The rows of a naming_change that is new.
@@ -324,7 +344,7 @@ effect owned_files::renamed(const naming_change& x, const rows& found) const {
                    && state_.account->erasure.requested == 0;
   for (auto& [id, file] : files)
     if (user_goes && file.names == 0)
-      change.erase(keys::kept_file(state_.id, id));
+      state_.erase_file_row(change, id);
     else
       change.put(keys::kept_file(state_.id, id), record::encode(file));
   return change;
@@ -367,17 +387,20 @@ owned_files::decision owned_files::released(const record::kept_file& x, uint64_t
   for (auto& claim : claims)
     if (auto next = tenant_of_claim(claim); next != tenant)
       return {std::move(change), [this, file, next] { release(file, next); }};
-  change.erase(keys::kept_file(state_.id, file));
+  state_.erase_file_row(change, file);
+  if (state_.format >= record::format_with_jobs)
+    note_deleted_file(state_.id, state_.id, x.file, shard_of(state_.id), state_.now.trusted(),
+                      change);
   return {std::move(change), [] {}};
 }
 
 /// The first read finds the tenants in which the files count. A closed account gets no new claim.
-void owned_files::release_at_once(const std::vector<file_id>& files, release_taker with,
+void owned_files::release_at_once(const std::vector<file_ref>& files, release_taker with,
                                   std::function<void()> then) {
   std::vector<query> queries;
-  for (auto file : files) {
-    queries.push_back(query::of_row(keys::kept_file(state_.id, file)));
-    queries.push_back({keys::file_claims(state_.id, file)});
+  for (auto& file : std::set(files.begin(), files.end())) {
+    queries.push_back(query::of_row(keys::kept_file(state_.id, file.id())));
+    queries.push_back({keys::file_claims(state_.id, file.id())});
   }
   auto release_all = [this, queries, with = std::move(with),
                       then = std::move(then)](const rows& before) {
@@ -390,11 +413,12 @@ void owned_files::release_at_once(const std::vector<file_id>& files, release_tak
       read.push_back(query::of_row(keys::file_usage(state_.id, tenant)));
     change_rows(std::move(read), [this, tenants, with, then](const rows& found) {
       decision result{{}, then};
+      result.what.frees = true;
       with(erase_unnamed(found, tenants, result.what), result.what);
       return result;
     });
   };
-  files.empty() ? release_all({}) : io_.load(std::move(queries), std::move(release_all));
+  io_.load(std::move(queries), std::move(release_all));
 }
 
 /// `found` has the row and the claims of each file, and then the usage in each of the tenants.
@@ -408,10 +432,10 @@ std::vector<std::string> owned_files::erase_unnamed(const rows& found,
   std::vector<std::string> hashes;
   for (size_t i = 0; i < of_files; i += 2) {
     auto kept = first<record::kept_file>(found, i);
-    if (!kept || kept->names != 0)
+    if (!kept || kept->names != 0 || is_avatar(kept->file))
       continue;
     hashes.emplace_back(kept->file.hash_bytes());
-    to.erase(keys::kept_file(state_.id, kept->file.id()));
+    state_.erase_file_row(to, kept->file.id());
     if (found.results[i + 1].empty())
       used[0] = without(used[0], kept->file);
     for (auto& claim : found.results[i + 1]) {

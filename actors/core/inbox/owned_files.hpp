@@ -48,7 +48,7 @@ public:
   /// Releases those of the files that nothing names, without their grace. `with` gets their hashes,
   /// and adds rows to the same append.
   using release_taker = std::function<void(std::vector<std::string>, effect&)>;
-  void release_at_once(const std::vector<file_id>& files, release_taker with,
+  void release_at_once(const std::vector<file_ref>& files, release_taker with,
                        std::function<void()> then);
 
   bool idle() const noexcept {
@@ -78,6 +78,7 @@ private:
   void claim_for(uint64_t tenant, const file_ref& file, const rows& found, effect& to);
   std::vector<std::string> erase_unnamed(const rows& found, const std::set<uint64_t>& tenants,
                                          effect& to);
+  void release_for_erasure(const naming_change& x);
   void release(file_id file, uint64_t tenant);
   decision released(const record::kept_file& x, uint64_t tenant, const rows& found);
   complaint refusal_of(const file_ref& file, const rows& found) const;

@@ -63,6 +63,7 @@ struct actions {
   std::vector<push_job> pushes;
   std::vector<preview_job> previews;
   std::vector<erasure_job> erasures;
+  std::vector<record::audit> audit_lines; ///< Of stored records that no request has caused.
 
   // Where what a step does is counted and followed, if anybody cares.
   parley::meters* meters = nullptr;

@@ -2,6 +2,7 @@
 
 #include "actors/core/mail/origin.hpp"
 #include "actors/core/mail/push_mail.hpp"
+#include "actors/core/mail/watch_mail.hpp"
 #include "actors/core/mail/webhook_mail.hpp"
 #include "schema/command.hpp"
 #include "schema/error.hpp"
@@ -57,6 +58,10 @@ inline constexpr std::string_view too_many_misses = "too many names that nobody 
 /// The refusal for a confined user who names a stranger or an unknown user.
 inline constexpr std::string_view reaches_no_strangers =
   "a confined user reaches no strangers; the app's backend must open the conversation";
+
+/// The refusal for a search for words while neither the app nor the node has turned that on.
+inline constexpr std::string_view search_is_off =
+  "a search for words needs --search, or 'search' in the app's settings";
 
 /// The refusal for a commit without `readers` in a room of more than limits::early_sealed_members.
 inline constexpr std::string_view upgrade_for_large_rooms =
@@ -217,6 +222,7 @@ struct user_checked {
   bool locked = false;
   bool service = false;
   right_set denied = 0; ///< The rights that the user lacks.
+  bool in_default_directory = false;
 };
 
 /// Answers check_file.
@@ -239,10 +245,11 @@ struct wipe_order {
   std::shared_ptr<const record::wipe> what;
 };
 
-/// An order about a tenant. It comes again and again until it is confirmed.
-struct tenant_news {
+/// An order that begins or continues a job, or is a part of one. It comes again and again until it
+/// is confirmed.
+struct job_news {
   outbox_confirmed confirms;
-  record::tenant_order what;
+  record::job_order what;
 };
 
 /// Who confirms an order to a room, for an outbox relay that waits for users.
@@ -284,8 +291,8 @@ struct outbox_delivered {
 
 using room_event =
   one_of<std::variant<requests, subscribe, unsubscribe, receipt, user_checked, file_checked, tick,
-                      dispatch, command, wipe_order, place_order, tenant_news, ask_rest,
-                      resting_rooms, outbox_delivered>>;
+                      dispatch, command, wipe_order, place_order, job_news, ask_rest, resting_rooms,
+                      outbox_delivered, watch_lease>>;
 extern template struct one_of<room_event::variant>;
 
 struct room_mail {
@@ -354,6 +361,8 @@ struct head {
   seq_t first = 0;
 
   time_us ticket = 0; ///< That of the question; 0: there was none, or the node is of release 0.4.0.
+  time_us sort_time = 0;                  ///< With want_own; 0: `time`.
+  std::vector<user_id> thread_mentions{}; ///< With want_own: the author of each.
 };
 
 /// Answers ask_rest once the decision is durable. A large room refuses.
@@ -515,6 +524,22 @@ struct presence_note {
   bool shard_is_full = false;     ///< The receiver's shard could not remember this watcher.
 };
 
+/// Tells a shard that a user's profile has changed, or that the account is closed.
+struct profile_change {
+  user_id user;
+};
+
+/// Tells an inbox which profile_change its shard has collected. The users are sorted by
+/// profile_digest().
+struct changed_profiles {
+  std::shared_ptr<const std::vector<user_id>> users;
+};
+
+/// Returns the part of a user's id that a connection remembers.
+inline uint32_t profile_digest(user_id x) noexcept {
+  return static_cast<uint32_t>(x.low);
+}
+
 /// Answers a hash_job.
 struct hashed {
   uint64_t token = 0;
@@ -525,11 +550,13 @@ struct hashed {
   std::string reason{};  ///< Why one does not pass, for the client.
 };
 
-using inbox_event = one_of<std::variant<
-  requests, new_messages, show, head, check_user, membership_change, detach, pulse, hashed, unsure,
-  reachable, tick, file_held, take_file, check_file, naming_change, unneeded_file, contact_news,
-  presence_note, absence_note, command, closing_due, invitation_news, wipe_order, dispatcher_rows,
-  missed_messages, token_news, push_result, tenant_news, rest_decided, notes_found, row_changed>>;
+using inbox_event =
+  one_of<std::variant<requests, new_messages, show, head, check_user, membership_change, detach,
+                      pulse, hashed, unsure, reachable, tick, file_held, take_file, check_file,
+                      naming_change, unneeded_file, contact_news, presence_note, absence_note,
+                      command, closing_due, invitation_news, wipe_order, dispatcher_rows,
+                      missed_messages, token_news, push_result, job_news, rest_decided, notes_found,
+                      row_changed, profile_change, changed_profiles>>;
 extern template struct one_of<inbox_event::variant>;
 
 /// Returns true for a push note that goes to all members of a large room.
@@ -584,10 +611,11 @@ struct preview_job {
   std::string link;
 };
 
-/// Asks this node to have the disks of all nodes purged, once all that is erased is hidden. The
-/// user's inbox then gets `account_purged`, or asks again.
+/// Asks this node to have the disks of all nodes purged, once the subject's data is hidden. The
+/// subject then gets the order `reply`, or asks again.
 struct erasure_job {
-  outbox_confirmed confirms; ///< Of the inbox's reminder.
+  user_id subject; ///< Also stands for a conversation, or the keeper of a tenant.
+  record::job_order::verb reply = record::job_order::verb::account_purged;
   uint64_t step = 0;
   std::vector<std::string> files{}; ///< They are deleted unless somebody keeps them.
 };
@@ -680,6 +708,7 @@ struct parcel {
   std::string id_secret{};     ///< For the session, which has asked for it. No client gets it.
   bool rights_changed = false; ///< The user lacks other rights from now on ...
   right_set denied = 0;        ///< ... which are these.
+  watch_news_ptr watched{};    ///< For all sessions of `to`'s node that watch that room.
 };
 
 } // namespace parley

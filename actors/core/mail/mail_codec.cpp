@@ -18,6 +18,8 @@ bool derive_caller_kind(origin& x) {
   auto has_scopes = x.scopes != scope::all;
   if (!x.user)
     x.kind = caller_kind::anonymous;
+  else if (!x.viewed_rooms.empty())
+    x.kind = caller_kind::viewer;
   else if (x.file.seq != 0)
     x.kind = caller_kind::file_ticket;
   else if (!x.actor.empty())
@@ -102,12 +104,16 @@ bool get_command(auto in, command& x) {
   if (given == nullptr || !travels(given->what))
     return false;
   x = {asked->number, std::move(given->what)};
+  if (auto audit = record::decode<record::audit>(given->audit))
+    x.audit = std::make_shared<const record::audit>(*std::move(audit));
   return true;
 }
 
 void put_command(auto out, const command& x) {
-  out.setCommand(
-    data_of(admin::encode(admin::request{x.ticket, admin::give_command{user_id{}, *x.what}})));
+  admin::give_command given{user_id{}, *x.what};
+  if (x.audit)
+    given.audit = record::encode(*x.audit).bytes();
+  out.setCommand(data_of(admin::encode(admin::request{x.ticket, std::move(given)})));
 }
 
 bool get_outcome(Mail::Reader in, outcome& x) {

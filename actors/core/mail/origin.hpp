@@ -10,6 +10,7 @@
 #include <chrono>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace parley {
 
@@ -46,6 +47,7 @@ enum class caller_kind : uint8_t {
   service_token,  ///< A service account without an API key.
   api_key,        ///< A service account, limited to the scopes of its key.
   acting_backend, ///< A service that acts for a user (`Parley-As`).
+  viewer,         ///< The holder of a viewer token. `user` is the service that has issued it.
 };
 
 /// The connection that asks and the user it is logged in as.
@@ -73,8 +75,13 @@ struct origin {
   uint64_t token = 0;        ///< The fingerprint of the credential (access/caller.hpp).
   uint64_t signer = 0;       ///< The name of the cluster key behind its tickets, if there is one.
   caller_kind kind = caller_kind::anonymous;
-  bool row_updates = false; ///< As in wire::login.
+  bool row_updates = false; ///< These four are as in wire::login.
+  bool compact = false;
+  bool profiles = false;
   uint32_t max_backlog = 0;
+  bool moderator = false;                      ///< Of the watchable rooms of the tenant.
+  std::vector<conversation_id> viewed_rooms{}; ///< Those that a viewer token names.
+  seq_t watching_since = 0; ///< The connection watches the request's room from this seq on.
 
   bool lacks(user_right x) const noexcept {
     return ((denied | (confined ? denied_to_confined : 0)) & set_of(x)) != 0;

@@ -88,7 +88,7 @@ struct place_set_back {
   webhook_id webhook;
 };
 
-/// Rows of the dispatcher, for the inbox of nobody to write.
+/// Rows of the dispatcher, for the shard's keeper to write.
 struct dispatcher_rows {
   uint64_t token = 0;
   effect what;

@@ -33,8 +33,13 @@ bool is_accent(UChar32 x) {
          && x != 0x3099 && x != 0x309a;
 }
 
-/// Returns the small Latin letter that `x` can be taken for (Unicode Standard 39), or 0.
-UChar32 latin_skeleton(UChar32 x) {
+/// A letter as the small Latin letter that it can be taken for (Unicode Standard 39).
+struct latin_form {
+  UChar32 letter = 0; ///< 0: there is none.
+  UChar32 stroke = 0; ///< The mark that makes it differ, as in the Vietnamese d with a stroke.
+};
+
+latin_form latin_skeleton(UChar32 x) {
   UErrorCode code = U_ZERO_ERROR;
   static const icu::LocalUSpoofCheckerPointer checker{uspoof_open(&code)};
   icu::UnicodeString skeleton;
@@ -42,46 +47,65 @@ UChar32 latin_skeleton(UChar32 x) {
   auto rest = skeleton.length() > 1 ? skeleton.char32At(1) : 0;
   if (U_FAILURE(code) || skeleton.isEmpty()
       || (rest != 0 && u_charType(rest) != U_NON_SPACING_MARK))
-    return 0;
+    return {};
   auto first = u_tolower(skeleton.char32At(0));
-  return first >= 'a' && first <= 'z' ? first : 0;
+  return first >= 'a' && first <= 'z' ? latin_form{first, rest} : latin_form{};
 }
 
-UChar32 as_latin(UChar32 small) {
+latin_form as_latin(UChar32 small) {
   if (small < 0x80)
-    return small;
+    return {small};
   auto alike = latin_skeleton(small);
-  if (alike == 0)
+  if (alike.letter == 0)
     alike = latin_skeleton(u_toupper(small));
-  return alike != 0 ? alike : small;
+  return alike.letter != 0 ? alike : latin_form{small};
 }
 
-folded_letter letter_of(UChar32 x) {
+/// Vowel marks of Arabic and Hebrew are optional, and the dot of a Turkish capital I is no accent.
+bool distinguishes_words(UChar32 mark, const std::vector<folded_letter>& before) {
+  constexpr UChar32 dot_above = 0x307;
+  return ublock_getCode(mark) == UBLOCK_COMBINING_DIACRITICAL_MARKS
+         && (mark != dot_above || before.empty() || before.back().letter != 'i');
+}
+
+void add_letter(UChar32 x, std::vector<folded_letter>& out) {
   using enum folded_letter::role;
   constexpr UChar32 katakana_above_hiragana = 0x60;
+  auto add = [&out, x](folded_letter::role does, UChar32 letter) {
+    out.push_back({does, static_cast<char32_t>(letter), static_cast<char32_t>(x)});
+  };
   auto category = U_GET_GC_MASK(x);
+  auto is_mark = (category & U_GC_M_MASK) != 0;
   auto syllable = u_getIntPropertyValue(x, UCHAR_HANGUL_SYLLABLE_TYPE);
-  if ((category & U_GC_M_MASK) != 0 || syllable == U_HST_VOWEL_JAMO
-      || syllable == U_HST_TRAILING_JAMO)
-    return {adds, static_cast<char32_t>(x)};
-  if (x >= 0x30a1 && x <= 0x30f6)
-    return {stands, static_cast<char32_t>(x - katakana_above_hiragana)};
-  if ((category & U_GC_SO_MASK) != 0 || (u_isalnum(x) && is_unspaced(script_of(x))))
-    return {stands, static_cast<char32_t>(x)};
-  return u_isalnum(x) ? folded_letter{spells, static_cast<char32_t>(as_latin(x))} : folded_letter{};
+  if (is_mark && is_accent(x)) {
+    if (distinguishes_words(x, out))
+      add(accent, x);
+  } else if (is_mark || syllable == U_HST_VOWEL_JAMO || syllable == U_HST_TRAILING_JAMO) {
+    add(adds, x);
+  } else if (x >= 0x30a1 && x <= 0x30f6) {
+    add(stands, x - katakana_above_hiragana);
+  } else if ((category & U_GC_SO_MASK) != 0 || (u_isalnum(x) && is_unspaced(script_of(x)))) {
+    add(stands, x);
+  } else if (u_isalnum(x)) {
+    auto latin = as_latin(x);
+    add(spells, latin.letter);
+    if (latin.stroke != 0)
+      add(accent, latin.stroke);
+  } else {
+    add(separates, 0);
+  }
 }
 
 std::vector<folded_letter> fold(UChar32 x) {
   UErrorCode code = U_ZERO_ERROR;
   auto folding = icu::Normalizer2::getNFKCCasefoldInstance(code);
   auto decomposing = icu::Normalizer2::getNFDInstance(code);
-  if (U_FAILURE(code))
-    return {letter_of(x)};
-  auto parts = decomposing->normalize(folding->normalize(icu::UnicodeString{x}, code), code);
+  icu::UnicodeString parts{x};
+  if (U_SUCCESS(code))
+    parts = decomposing->normalize(folding->normalize(parts, code), code);
   std::vector<folded_letter> result;
   for (int32_t i = 0; i < parts.length(); i = parts.moveIndex32(i, 1))
-    if (auto part = parts.char32At(i); (U_GET_GC_MASK(part) & U_GC_M_MASK) == 0 || !is_accent(part))
-      result.push_back(letter_of(part));
+    add_letter(parts.char32At(i), result);
   return result;
 }
 

@@ -106,7 +106,7 @@ policy_view::time policy_view::take_message(time now) const {
 complaint policy_view::failure() const {
   if (!has_failed())
     return ec::none;
-  return {ec::retry, "the settings of the tenant or of the room type cannot be read now"};
+  return {ec::retry, "the settings of the tenant, the room type or the app cannot be read now"};
 }
 
 complaint policy_view::why_closed() const {

@@ -19,8 +19,11 @@ inline std::string over_quota(std::string_view quota, uint64_t limit) {
          + std::to_string(limit);
 }
 
-/// The policy of one tenant or room type, as a room or an inbox knows it. It is renewed when a
-/// request needs it, so those who are idle pay nothing.
+/// Stands for the whole app in a policy_view.
+inline constexpr std::string_view app_policy_name = "app";
+
+/// The policy of a tenant, a room type or the app, as a room or an inbox knows it. It is renewed
+/// when a request needs it, so those who are idle pay nothing.
 class policy_view {
 public:
   using time = std::chrono::microseconds;

@@ -1,19 +1,22 @@
 #include "actors/core/policy/word_filter.hpp"
 
 #include "actors/core/policy/folded_letters.hpp"
+#include "schema/limits/policy.hpp"
 
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <span>
 #include <utility>
 
 namespace parley::core {
 
 namespace {
 
-// The marks of a slot: a bit for each wire::word_action, and one more.
+// The marks of a slot: a bit for each wire::word_action, and two more.
 constexpr uint8_t begins_longer_entry = 1 << wire::word_actions;
-constexpr uint64_t all_marks = 2 * begins_longer_entry - 1;
+constexpr uint8_t depends_on_spelling = 2 * begins_longer_entry;
+constexpr uint64_t all_marks = 2 * depends_on_spelling - 1;
 
 constexpr uint64_t hash_factor = 0x9e3779b97f4a7c15;
 
@@ -34,6 +37,10 @@ constexpr uint64_t hash_with(uint64_t hash, uint64_t letter) noexcept {
 
 constexpr uint64_t hash_of_phrase(uint64_t before, uint64_t word) noexcept {
   return hash_with(std::rotl(before, 29), word);
+}
+
+bool is_ascii(std::string_view x) noexcept {
+  return std::ranges::all_of(x, [](unsigned char y) { return y < 0x80; });
 }
 
 /// 455 is a number, and does not spell a word.
@@ -80,7 +87,8 @@ void for_each_folded_word(std::string_view text, size_t at, F& f) {
       add({ascii_letters[x] != 0 ? spells : separates, x}, start);
     else
       for (auto letter : folded_letters(x))
-        add(letter, start);
+        if (letter.does != accent)
+          add(letter, start);
   }
   if (kind != separates)
     f(hash, from, to);
@@ -113,10 +121,62 @@ void for_each_word(std::string_view text, F f) {
     f(hash, whole, size);
 }
 
+/// Hashes of what for_each_word ignores in a text.
+struct spelling {
+  uint64_t accents = 0; ///< With their places, in any order on one letter; 0: there are none.
+  uint64_t letters = 0; ///< As written, but without case.
+
+  uint64_t hash_of_entry(uint64_t words) const noexcept {
+    return hash_of_phrase(words, accents);
+  }
+
+  uint64_t hash_of_exemption(uint64_t words) const noexcept {
+    return hash_of_phrase(hash_of_phrase(~words, accents), letters);
+  }
+};
+
+spelling spelling_of(std::string_view text) {
+  using enum folded_letter::role;
+  spelling result;
+  uint64_t place = 0;
+  auto add = [&](folded_letter x) {
+    if (x.does == accent) {
+      result.accents += std::rotl(hash_with(hash_with(place, 0), x.letter), 31) * hash_factor;
+    } else if (x.does != separates) {
+      result.letters = hash_with(result.letters, x.written);
+      ++place;
+    }
+  };
+  for (size_t at = 0; at < text.size();)
+    if (auto x = take_code_point(text, at); x == '$')
+      add({spells, x, x});
+    else
+      std::ranges::for_each(folded_letters(x), add);
+  return result;
+}
+
+/// `all` is in the order of its ends. Only those that end near the match can contain it.
+bool is_within(const word_match& x, const std::vector<word_match>& all) {
+  constexpr size_t most = limits::listed_word_bytes * wire::word_actions;
+  std::span near{std::ranges::lower_bound(all, x.to, {}, &word_match::to), all.end()};
+  return std::ranges::any_of(near.first(std::min(near.size(), most)), [&x](const word_match& y) {
+    return y.action == x.action && y.from <= x.from;
+  });
+}
+
+void add_matches(uint8_t marks, size_t from, size_t to, std::vector<word_match>& out) {
+  for (uint8_t action = 0; action < wire::word_actions; ++action)
+    if ((marks >> action & 1) != 0)
+      out.push_back({from, to, static_cast<wire::word_action>(action)});
+}
+
 } // namespace
 
 std::vector<std::string_view> entries_of(std::string_view lines) {
   constexpr std::string_view blanks = " \t";
+  constexpr std::string_view byte_order_mark = "\ufeff";
+  if (lines.starts_with(byte_order_mark))
+    lines.remove_prefix(byte_order_mark.size());
   std::vector<std::string_view> result;
   while (!lines.empty()) {
     auto line = lines.substr(0, lines.find_first_of("\r\n"));
@@ -135,7 +195,8 @@ bool word_filter::can_match(std::string_view entry) {
 
 bool word_filter::has_punctuation_at_an_end(std::string_view entry) {
   auto separates = [](unsigned char x) { return x < 0x80 && ascii_letters[x] == 0; };
-  return separates(entry.front()) || separates(entry.back());
+  auto is_abbreviation = entry.back() == '.' && entry.find('.') + 2 < entry.size();
+  return separates(entry.front()) || (separates(entry.back()) && !is_abbreviation);
 }
 
 void word_filter::add(std::string_view lines, wire::word_action action) {
@@ -148,10 +209,16 @@ void word_filter::add(std::string_view lines, wire::word_action action) {
         mark(whole, begins_longer_entry);
       whole = words++ == 0 ? hash : hash_of_phrase(whole, hash);
     });
-    if (words != 0 && is_number(entry))
+    if (words == 0)
+      continue;
+    auto spelled = is_ascii(entry) && !is_exemption(entry) ? spelling{} : spelling_of(entry);
+    if (is_exemption(entry))
+      mark(std::exchange(whole, spelled.hash_of_exemption(whole)), depends_on_spelling);
+    else if (spelled.accents != 0)
+      mark(std::exchange(whole, spelled.hash_of_entry(whole)), depends_on_spelling);
+    else if (is_number(entry))
       mark(std::exchange(whole, hash_of_number(whole)), begins_longer_entry);
-    if (words != 0)
-      mark(whole, own);
+    mark(whole, own);
   }
 }
 
@@ -181,30 +248,41 @@ void word_filter::mark(uint64_t hash, uint8_t marks) {
 }
 
 /// Notes the entries that end with a phrase. Returns true if a longer one begins with it.
-bool word_filter::take(phrase x, size_t to, std::string_view text,
-                       std::vector<word_match>& out) const {
+bool word_filter::take(phrase x, size_t to, std::string_view text, std::vector<word_match>& out,
+                       std::vector<word_match>& exempted) const {
   auto marks = marks_of(x.hash);
   if (marks == 0)
     return false;
-  auto own = is_number(text.substr(x.from, to - x.from)) ? marks_of(hash_of_number(x.hash)) : marks;
-  for (uint8_t action = 0; action < wire::word_actions; ++action)
-    if ((own >> action & 1) != 0)
-      out.push_back({x.from, to, static_cast<wire::word_action>(action)});
+  auto words = text.substr(x.from, to - x.from);
+  auto own = is_number(words) ? marks_of(hash_of_number(x.hash)) : marks;
+  if ((marks & depends_on_spelling) != 0) {
+    auto spelled = spelling_of(words);
+    if (spelled.accents != 0)
+      own |= marks_of(spelled.hash_of_entry(x.hash));
+    add_matches(marks_of(spelled.hash_of_exemption(x.hash)), x.from, to, exempted);
+  }
+  add_matches(own, x.from, to, out);
   return (marks & begins_longer_entry) != 0;
 }
 
 void word_filter::find(std::string_view text, std::vector<word_match>& out) const {
+  auto earlier = std::ssize(out);
   std::vector<phrase> begun;
+  std::vector<word_match> exempted;
   auto look_closely = [&](uint64_t hash, size_t from, size_t to) __attribute__((noinline)) {
     for (auto& x : begun)
       x.hash = hash_of_phrase(x.hash, hash);
     begun.push_back({hash, from});
-    std::erase_if(begun, [&](phrase x) { return !take(x, to, text, out); });
+    std::erase_if(begun, [&](phrase x) { return !take(x, to, text, out, exempted); });
   };
   for_each_word(text, [&](uint64_t hash, size_t from, size_t to) {
     if (slots_[slot_of(hash)] != 0 || !begun.empty())
       look_closely(hash, from, to);
   });
+  if (!exempted.empty())
+    out.erase(std::remove_if(out.begin() + earlier, out.end(),
+                             [&exempted](auto& x) { return is_within(x, exempted); }),
+              out.end());
 }
 
 } // namespace parley::core

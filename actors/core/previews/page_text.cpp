@@ -1,42 +1,21 @@
 #include "actors/core/previews/page_text.hpp"
 
 #include "actors/core/previews/ascii.hpp"
+#include "actors/core/previews/named_characters.hpp"
 
 #include <unicode/uchar.h>
 #include <unicode/ucnv.h>
 #include <unicode/unistr.h>
 
+#include <algorithm>
 #include <charconv>
 
 namespace parley::core {
 
 namespace {
 
-/// The bytes of the longest character reference that is read, such as `&#x0001f600;`.
+/// The bytes of the longest numeric reference that is read, such as `&#x0001f600;`.
 constexpr size_t reference_bytes = 12;
-
-/// The names of the characters from U+00A0 on.
-constexpr std::string_view latin_names[]{
-  "nbsp",   "iexcl",  "cent",   "pound",  "curren", "yen",    "brvbar", "sect",   "uml",
-  "copy",   "ordf",   "laquo",  "not",    "shy",    "reg",    "macr",   "deg",    "plusmn",
-  "sup2",   "sup3",   "acute",  "micro",  "para",   "middot", "cedil",  "sup1",   "ordm",
-  "raquo",  "frac14", "frac12", "frac34", "iquest", "Agrave", "Aacute", "Acirc",  "Atilde",
-  "Auml",   "Aring",  "AElig",  "Ccedil", "Egrave", "Eacute", "Ecirc",  "Euml",   "Igrave",
-  "Iacute", "Icirc",  "Iuml",   "ETH",    "Ntilde", "Ograve", "Oacute", "Ocirc",  "Otilde",
-  "Ouml",   "times",  "Oslash", "Ugrave", "Uacute", "Ucirc",  "Uuml",   "Yacute", "THORN",
-  "szlig",  "agrave", "aacute", "acirc",  "atilde", "auml",   "aring",  "aelig",  "ccedil",
-  "egrave", "eacute", "ecirc",  "euml",   "igrave", "iacute", "icirc",  "iuml",   "eth",
-  "ntilde", "ograve", "oacute", "ocirc",  "otilde", "ouml",   "divide", "oslash", "ugrave",
-  "uacute", "ucirc",  "uuml",   "yacute", "thorn",  "yuml"};
-
-constexpr std::pair<std::string_view, char32_t> other_names[]{
-  {"amp", 0x26},      {"lt", 0x3c},       {"gt", 0x3e},       {"quot", 0x22},    {"apos", 0x27},
-  {"OElig", 0x152},   {"oelig", 0x153},   {"Scaron", 0x160},  {"scaron", 0x161}, {"ensp", 0x2002},
-  {"emsp", 0x2003},   {"thinsp", 0x2009}, {"zwnj", 0x200c},   {"zwj", 0x200d},   {"lrm", 0x200e},
-  {"rlm", 0x200f},    {"ndash", 0x2013},  {"mdash", 0x2014},  {"lsquo", 0x2018}, {"rsquo", 0x2019},
-  {"sbquo", 0x201a},  {"ldquo", 0x201c},  {"rdquo", 0x201d},  {"bdquo", 0x201e}, {"bull", 0x2022},
-  {"hellip", 0x2026}, {"lsaquo", 0x2039}, {"rsaquo", 0x203a}, {"euro", 0x20ac},  {"trade", 0x2122},
-  {"larr", 0x2190},   {"rarr", 0x2192},   {"minus", 0x2212},  {"hearts", 0x2665}};
 
 constexpr size_t longest_label = 32;
 
@@ -119,41 +98,59 @@ UChar32 numbered_letter(std::string_view digits) {
   return x < 256 ? decoded(std::string(1, static_cast<char>(x)), "windows-1252").char32At(0) : x;
 }
 
-/// Returns 0 if the text between `&` and `;` means nothing.
-UChar32 referenced_letter(std::string_view name) {
-  if (name.starts_with('#'))
-    return numbered_letter(name.substr(1));
-  if (auto at = std::ranges::find(latin_names, name); at != std::end(latin_names))
-    return 0xa0 + static_cast<UChar32>(at - latin_names);
-  for (auto [known, letter] : other_names)
-    if (name == known)
-      return static_cast<UChar32>(letter);
-  return 0;
+/// Takes the number that follows an `&` at `at`. Returns false if there is none.
+bool take_numbered(const icu::UnicodeString& text, int32_t& at, icu::UnicodeString& to) {
+  auto end = text[at] == u'#' ? text.indexOf(u';', at, reference_bytes - 1) : -1;
+  if (end < 0)
+    return false;
+  std::string digits;
+  auto letter = numbered_letter(text.tempSubStringBetween(at + 1, end).toUTF8String(digits));
+  if (letter == 0)
+    return false;
+  to.append(letter);
+  at = end + 1;
+  return true;
 }
 
-/// Returns the letter or the reference at `at`, and moves behind it.
-UChar32 next_letter(const icu::UnicodeString& text, int32_t& at) {
-  auto letter = text.char32At(at);
-  at += U16_LENGTH(letter);
-  auto end = letter == '&' ? text.indexOf(u';', at, reference_bytes - 1) : -1;
-  if (end < 0)
-    return letter;
+/// The same for a name. Without its `;` it is read as in an attribute, so that the parameters of a
+/// link, as in `&copy=1`, stay.
+bool take_named(const icu::UnicodeString& text, int32_t& at, icu::UnicodeString& to) {
   std::string name;
-  auto meant = referenced_letter(text.tempSubStringBetween(at, end).toUTF8String(name));
-  if (meant == 0)
-    return letter;
-  at = end + 1;
-  return meant;
+  auto end = at;
+  for (; text[end] < 0x80 && u_isalnum(text[end]); ++end)
+    name += static_cast<char>(text[end]);
+  if (text[end] == u';' || text[end] == u'=')
+    name += static_cast<char>(text[end++]);
+  auto found =
+    std::ranges::lower_bound(named_characters, std::string_view{name}, {}, &named_character::name);
+  if (found == std::end(named_characters) || found->name != name)
+    return false;
+  to.append(static_cast<UChar32>(found->first));
+  if (found->second != 0)
+    to.append(static_cast<UChar32>(found->second));
+  at = end;
+  return true;
+}
+
+icu::UnicodeString without_references(const icu::UnicodeString& text) {
+  icu::UnicodeString result;
+  for (int32_t at = 0; at < text.length();) {
+    auto unit = text[at++];
+    if (unit != u'&' || !(take_numbered(text, at, result) || take_named(text, at, result)))
+      result.append(unit);
+  }
+  return result;
 }
 
 } // namespace
 
 std::string page_text(std::string_view written, std::string_view charset, size_t most) {
-  auto text = decoded(written.substr(0, most * reference_bytes), converter_for(charset));
+  auto text =
+    without_references(decoded(written.substr(0, most * reference_bytes), converter_for(charset)));
   std::string result;
   std::string next;
-  for (int32_t at = 0; at < text.length();) {
-    auto letter = next_letter(text, at);
+  for (int32_t at = 0; at < text.length(); at = text.moveIndex32(at, 1)) {
+    auto letter = text.char32At(at);
     if (u_isUWhiteSpace(letter) || u_isISOControl(letter)) {
       next.assign(result.empty() ? 0 : 1, ' ');
     } else if (!u_hasBinaryProperty(letter, UCHAR_BIDI_CONTROL)) {

@@ -2,7 +2,7 @@
 
 #include "schema/id_text.hpp"
 #include "schema/limits/push.hpp"
-#include "schema/limits/webhooks.hpp"
+#include "schema/limits/retries.hpp"
 
 #include <algorithm>
 #include <array>
@@ -147,7 +147,7 @@ push_verdict verdict_by_status(const push_answer& x, std::string reason) {
     return {push_outcome::refused, std::move(reason)};
   return {.outcome = push_outcome::later,
           .reason = std::move(reason),
-          .retry_after = std::clamp<seconds>(x.retry_after, {}, limits::webhook_retry_after_max),
+          .retry_after = std::clamp<seconds>(x.retry_after, {}, limits::push_retry_after_max),
           .throttles = true};
 }
 

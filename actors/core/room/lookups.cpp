@@ -12,10 +12,16 @@ void lookups::load(std::vector<query> queries, continuation then) {
 
 void lookups::load_elsewhere(std::vector<query> queries, continuation then, bool latest) {
   load(std::move(queries), std::move(then));
-  elsewhere_ = tokens_;
+  waiting_[tokens_].may_fail = true;
   room_.out->loads.back().latest = latest;
   room_.out->loads.back().unconfirmed = false;
   room_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
+}
+
+void lookups::look_elsewhere(std::vector<query> queries, continuation then) {
+  ask(std::move(queries), {.then = std::move(then), .from{}, .may_fail = true});
+  room_.out->loads.back().partial = true;
+  room_.out->loads.back().group = map_group;
 }
 
 void lookups::load_for(const waiting_request& x, std::vector<query> queries, continuation then) {

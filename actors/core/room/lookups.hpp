@@ -25,8 +25,13 @@ public:
   /// room goes on.
   void load_elsewhere(std::vector<query> queries, continuation then, bool latest = true);
 
+  /// As `look_up`, for rows of other shards, perhaps as they were a moment ago. Those of a shard
+  /// that does not answer are left out. If the read fails, `then` gets the code.
+  void look_elsewhere(std::vector<query> queries, continuation then);
+
   bool may_fail(const rows& x) const noexcept {
-    return x.token == elsewhere_;
+    auto at = waiting_.find(x.token);
+    return at != waiting_.end() && at->second.may_fail;
   }
 
   /// For a request that is answered from them, while the room goes on.
@@ -59,6 +64,7 @@ private:
     origin_ptr from; ///< Who is answered from the rows, if anybody.
     uint64_t request = 0;
     bool holds_up = false;
+    bool may_fail = false;
   };
 
   void ask(std::vector<query> queries, pending x);
@@ -66,7 +72,6 @@ private:
   room_state& room_;
   uint64_t tokens_ = 0;
   size_t loading_ = 0;
-  uint64_t elsewhere_ = 0;              ///< The token of the last load from other shards.
   std::map<uint64_t, pending> waiting_; ///< By token.
 };
 

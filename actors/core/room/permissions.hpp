@@ -34,6 +34,17 @@ inline constexpr permission_set direct_permissions =
   writing_permissions
   | set_of(permission::recall_own, permission::see_members, permission::set_timer);
 
+/// A watcher has at most these of the permissions of the type's `watcher_role`.
+inline constexpr permission_set watcher_permissions =
+  writing_permissions
+  | set_of(permission::recall_own, permission::see_members, permission::skip_pace);
+
+/// A tenant's moderators have these in its watchable rooms, with the rank of an admin.
+inline constexpr permission_set moderator_permissions =
+  watcher_permissions
+  | set_of(permission::write_in_quiet, permission::see_log, permission::recall_others,
+           permission::mute, permission::remove, permission::ban);
+
 /// The rank and the permissions of a role in a room.
 struct standing {
   permission_set can = 0;

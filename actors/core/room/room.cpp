@@ -1,8 +1,13 @@
 #include "actors/core/room/room.hpp"
 
+#include "actors/core/access/audit_events.hpp"
 #include "actors/core/access/authorize.hpp"
 #include "actors/core/base/earliest.hpp"
 #include "actors/core/base/handlers.hpp"
+#include "actors/core/jobs/disk_policy.hpp"
+#include "actors/core/room/jobs/backfills.hpp"
+#include "actors/core/room/jobs/search_backfill.hpp"
+#include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/room_access.hpp"
 #include "actors/core/room/size_limits.hpp"
 #include "schema/assertion.hpp"
@@ -27,6 +32,19 @@ void move_behind(std::vector<T>& all, std::vector<T>& more) {
     std::ranges::move(more, std::back_inserter(all));
 }
 
+/// A viewer must not get the memberships of the service that has issued its token.
+origin_ptr without_account(origin viewer) {
+  viewer.user = {};
+  viewer.name.clear();
+  return std::make_shared<const origin>(std::move(viewer));
+}
+
+/// All else comes again, to the next life.
+bool is_taken_while_ending(const room_event& x) {
+  return std::holds_alternative<requests>(x) || std::holds_alternative<command>(x)
+         || std::holds_alternative<job_news>(x);
+}
+
 } // namespace
 
 room::room(conversation_id id, writer_id writer, uint64_t epoch)
@@ -38,17 +56,18 @@ room::room(conversation_id id, writer_id writer, uint64_t epoch)
       redaction_(state_, log_, reads_, results_, subjects_, notes_),
       threads_(state_, log_, reads_, subjects_), late_(state_, log_, reads_),
       sends_(state_, log_, checks_, results_, away_, notes_, online_, pace_, threads_, late_),
-      lists_(state_, log_, reads_, online_), history_(state_, log_, reads_),
-      tasks_(state_, log_, reads_, redaction_, notes_, backlog_), indexer_(state_, log_, reads_) {
+      lists_(state_, log_, reads_, online_, [this]() -> profile_cache& { return rare().profiles; }),
+      history_(state_, log_, reads_), tasks_(state_, log_, reads_, redaction_, notes_, backlog_),
+      indexer_(state_, log_, reads_) {
   // nop
 }
 
 room::rare_parts::rare_parts(room& owner)
-    : end(owner.state_, owner.log_, owner.reads_, cases, owner.kept_, owner.results_),
+    : jobs(owner.state_, owner.log_, owner.reads_),
+      end(owner.state_, owner.log_, jobs, cases, owner.kept_, owner.results_),
       trail(owner.state_, owner.log_, owner.reads_, owner.online_),
       cases(owner.state_, owner.log_, owner.reads_),
       chores(owner.state_, owner.log_, owner.reads_, cases),
-      backfill(owner.state_, owner.log_, owner.reads_),
       growing(owner.state_, owner.log_, owner.results_, owner.online_, owner.pace_, owner.sends_,
               owner.threads_),
       revisions(owner.state_, owner.log_, owner.reads_, owner.subjects_, owner.redaction_,
@@ -70,7 +89,8 @@ room::rare_parts::rare_parts(room& owner)
       followers(owner.state_, owner.log_, owner.reads_, owner.threads_, owner.notes_),
       disappearing(owner.state_, owner.log_, owner.sends_, key_log),
       verdicts(owner.state_, owner.log_, owner.reads_, cases),
-      wipes(owner.state_, owner.log_, owner.reads_,
+      screens(owner.state_, owner.log_, owner.online_, trail),
+      wipes(owner.state_, owner.log_, owner.reads_, jobs, end, screens,
             [this](const origin& by, std::span<const seq_t> targets) {
               return revisions.recall_by_order(by, targets);
             }),
@@ -79,7 +99,8 @@ room::rare_parts::rare_parts(room& owner)
       polls(owner.state_, owner.log_, owner.subjects_, rates),
       signals(owner.state_, owner.log_, owner.online_, rates),
       reminders(owner.state_, owner.log_, owner.reads_, owner.subjects_, rates),
-      scheduled(owner.state_, owner.log_, owner.reads_, owner.checks_, owner.sends_, rates) {
+      scheduled(owner.state_, owner.log_, owner.reads_, owner.checks_, owner.sends_, rates),
+      profiles(owner.state_, owner.reads_), watchers(owner.state_, owner.log_, profiles) {
   // nop
 }
 
@@ -112,8 +133,8 @@ void room::start(moment now, actions& out) {
 void room::step(room_event event, moment now, actions& out) {
   state_.now = now;
   state_.out = &out;
-  if (is_ending())
-    return take_while_ending(event);
+  if (is_ending() && !is_taken_while_ending(event))
+    return run();
   std::visit([this](auto& x) { on(std::move(x)); }, event);
   write_cursors();
 }
@@ -193,16 +214,19 @@ void room::load(const rows& found) {
       log_.skip_version(row->version);
       relay({*std::move(row), {}, 0});
     }
-  if (conversation && conversation->deletion != 0) {
-    rare().end.resume_deletion();
+  if (conversation && (conversation->deletion != 0 || conversation->receipt))
+    rare().end.resume();
+  if (is_ending()) {
     for (auto& x : early.commands)
-      state_.out->outcomes.push_back({x.ticket, rare().end.refusal()});
+      on(x);
     return;
   }
   for (auto& [user, x] : early.rests)
     decide_rest(x);
   for (auto& x : early.commands)
     on(x);
+  for (auto& [thread, x] : early.leases)
+    rare().watchers.renew(x);
   for (auto& x : early.places)
     places_.on(x, log_);
   places_.announce(log_);
@@ -214,6 +238,10 @@ void room::load(const rows& found) {
   if (conversation && conversation->active == 0 && has_labels(*conversation)
       && state_.rules.format >= record::format_with_additions && !state_.rules.writes_fail)
     log_.reorder(); // An earlier format has no entries.
+  if (conversation && conversation->access == wire::room_access::open
+      && conversation->members != state_.members.size()
+      && state_.rules.format >= record::format_with_channels && !state_.rules.writes_fail)
+    log_.append_apart([this] { log_.put_conversation(); }); // An earlier format has no count.
   // An earlier life may have stored something and told nobody.
   for (auto user : online_)
     state_.out->inboxes.push_back({user, head_for(user)});
@@ -244,6 +272,8 @@ void room::load_rests() {
 void room::on(requests&& x) {
   last_used_ = state_.now.steady;
   state_.out->time(stage::wait, x.read_at, state_.now.steady);
+  if (x.from->kind == caller_kind::viewer) [[unlikely]]
+    x.from = without_account(*x.from);
   results_.expect(x);
   for (auto& item : x.items)
     enqueue({x.from, std::move(item), {}, x.read_at});
@@ -337,7 +367,7 @@ void room::decide_rest(const ask_rest& x) {
 }
 
 void room::on(const wipe_order& x) {
-  if (!has_wipes())
+  if (!has_jobs())
     before_chore_ = backlog_.size();
   rare().wipes.take(x);
   rare().growing.drop(*x.what);
@@ -354,42 +384,41 @@ void room::on(const place_order& x) {
   places_.announce(log_);
 }
 
-void room::on(const tenant_news& x) {
+void room::on(const job_news& x) {
   last_used_ = state_.now.steady;
-  end_order_ = std::make_unique<tenant_news>(x);
+  if (loaded_ && (is_ending() || x.what.what != record::job_order::verb::end_conversation))
+    rare().end.take(x);
+  else
+    end_order_ = std::make_unique<job_news>(x);
   run();
 }
 
 /// An order that a slow link has kept must not end a tenant that was made again.
 void room::follow_end_order() {
-  auto is_here = end_order_->what.what == record::tenant_order::verb::end_conversation
-                 && state_.row_written && state_.tenant == end_order_->what.tenant;
+  if (end_order_->what.what != record::job_order::verb::end_conversation)
+    return rare().end.take(*std::exchange(end_order_, nullptr));
+  auto is_here = state_.row_written && state_.tenant == end_order_->what.tenant;
   if (is_here && !policies_.know())
     return;
   auto order = std::exchange(end_order_, nullptr);
   if (!is_here)
     log_.building().confirmed.push_back(order->confirms);
   else if (state_.tenant_policy.state() == wire::tenant_state::deleting)
-    rare().end.begin(*order);
+    rare().end.begin_with_tenant(order->confirms);
 }
 
-/// All else comes again, to a later life that finds no conversation.
-void room::take_while_ending(room_event& x) {
-  if (auto order = std::get_if<tenant_news>(&x))
-    rare().end.begin(*order);
-  if (auto given = std::get_if<command>(&x))
-    state_.out->outcomes.push_back({given->ticket, rare().end.refusal()});
-  if (auto asked = std::get_if<requests>(&x))
-    for (auto& item : asked->items) {
-      waiting_request waiting{asked->from, std::move(item)};
-      if (auto number = waiting.what.number;
-          state_.committed_head == state_.head && !rare().end.joins(waiting))
-        state_.out->answer(asked->from->session, number,
-                           wire::encode_answer(number, rare().end.answer_to(waiting)));
-      else
-        enqueue(std::move(waiting)); // The deletion, or this request's key, is not durable yet.
-    }
-  run();
+/// Viewers have no inbox that would end their connections when the tenant is suspended.
+void room::on(const watch_lease& x) {
+  last_used_ = state_.now.steady;
+  if (failed())
+    return;
+  if (!loaded_) {
+    early_->leases.insert_or_assign(x.thread, x);
+    return;
+  }
+  if (backlog_.empty() && !has_jobs() && !state_.tenant.empty())
+    policies_.know();
+  rare().watchers.renew(x);
 }
 
 void room::on(const outbox_delivered& x) {
@@ -445,16 +474,18 @@ void room::write_cursors() {
 }
 
 std::chrono::microseconds room::next_deadline() const {
+  auto of_jobs = has_jobs() ? rare_->jobs.runner.deadline() : last_used_ + patience();
   if (is_ending())
-    return rare_->end.deadline();
+    return has_jobs() ? of_jobs : never;
   return earliest(cursors_.deadline(), sends_.deadline(), kept_.deadline(), checks_.deadline(),
                   places_.deadline(), rare_ ? rare_->growing.deadline() : never, tasks_.deadline(),
-                  responses_.deadline(), last_used_ + patience());
+                  responses_.deadline(), of_jobs,
+                  is_watched() ? rare_->watchers.deadline() : never);
 }
 
 bool room::idle(moment now) const {
   return loaded_ && !is_ending() && !end_order_ && open() == 0 && !log_.ends_lazily()
-         && reads_.size() == 0 && !kept_.owes_reclaiming() && cursors_.size() == 0 && !has_wipes()
+         && reads_.size() == 0 && !kept_.owes_reclaiming() && cursors_.size() == 0 && !has_jobs()
          && !tasks_.is_due() && growing_messages() == 0 && places_.deadline() == never
          && now.steady >= last_used_ + patience();
 }
@@ -471,17 +502,14 @@ std::chrono::microseconds room::patience() const {
 void room::run() {
   if (end_order_ && loaded_ && !failed() && !is_ending())
     follow_end_order();
-  if (is_ending()) {
-    if (!failed())
-      rare().end.is_done() ? fail(ec::retry) : rare().end.go_on();
-    auto may_join = log_.is_settled(); // The writes of repeats must not starve the deletion.
-    for (; !backlog_.empty() && (may_join || !rare().end.joins(backlog_.front()));
-         backlog_.pop_front())
-      rare().end.answer(backlog_.front());
-    return log_.flush();
-  }
+  if (is_ending())
+    return run_deletion();
   if (state_.due != 0 && !failed())
     rare().imports.end_if_given_up();
+  if (loaded_ && state_.conversation && !failed())
+    start_due_jobs();
+  if (is_ending())
+    return run_deletion();
   while (loaded_ && kept_.has_looked() && !failed() && !log_.is_busy() && take_turn()) {
     log_.flush_if_complete();
     if (is_ending())
@@ -489,12 +517,39 @@ void room::run() {
   }
   tasks_.follow_timer();
   log_.flush();
-  if (state_.due != 0 || (state_.conversation && state_.conversation->dissolved))
-    rare().chores.look(!kept_.owes_reclaiming());
+  if (state_.due != 0)
+    rare().chores.look();
   if (state_.is_sealed() && !failed())
     rare().key_log.trim();
-  if (backfill::is_owed(state_) && !failed())
-    rare().backfill.begin();
+  if (is_watched() && !failed())
+    rare_->watchers.go_on();
+}
+
+void room::start_due_jobs() {
+  if (needs_upgrade(state_) && !rare().jobs.runner.is_running(record::job_kind::upgrade_room))
+    rare().jobs.start(upgrade_room(state_, log_));
+  if (needs_search_index(state_) && !rare().jobs.runner.is_running(record::job_kind::index_search))
+    rare().jobs.start(index_search(state_, log_, reads_));
+  if (is_to_delete(*state_.conversation, state_.rules.keep.dissolved, state_.now.earliest())
+      && state_.rules.format >= record::format_with_lifecycle && turn_ == turn::requests
+      && !reads_.hold_up()) {
+    log_.flush();
+    rare().end.begin();
+  }
+}
+
+/// A request that joins the deletion is stored while the job has no append of its own in flight, so
+/// it cannot starve the job. The room ends only when all such requests are stored.
+void room::run_deletion() {
+  auto& deletion = rare().end;
+  log_.flush();
+  if (!failed())
+    deletion.go_on();
+  auto may_join = log_.is_settled();
+  for (; !backlog_.empty() && (may_join || !deletion.joins(backlog_.front())); backlog_.pop_front())
+    deletion.answer(backlog_.front());
+  if (!failed() && deletion.is_done())
+    fail(ec::retry);
 }
 
 room::turn room::next_turn() const {
@@ -504,8 +559,8 @@ room::turn room::next_turn() const {
     return turn::tasks;
   if (block_indexer::is_due(state_) && !front_has_begun_)
     return turn::index;
-  return !has_wipes() || backfill::is_owed(state_) || state_.is_importing() ? turn::requests
-                                                                            : turn::wipe;
+  return has_jobs() && !front_has_begun_ && rare_->jobs.runner.is_due() ? turn::job
+                                                                        : turn::requests;
 }
 
 /// Chores and requests take turns: one step of a chore, then all requests that waited meanwhile.
@@ -525,7 +580,7 @@ bool room::take_turn() {
 bool room::step_chore() {
   if (turn_ == turn::tasks)
     return tasks_.step();
-  return turn_ == turn::index ? indexer_.step() : rare().wipes.step();
+  return turn_ == turn::index ? indexer_.step() : rare().jobs.runner.step();
 }
 
 bool room::decide_next() {
@@ -564,7 +619,9 @@ complaint room::why_shut_out(const waiting_request& x) const {
     return {code, code == ec::conflict ? "a room of another tenant has this id" : ""};
   if (is_hidden_from(state_, x))
     return ec::unknown_conversation;
-  if (state_.is_importing() && !std::holds_alternative<wire::import_batch>(x.what.body))
+  if (state_.is_importing()
+      && !wire::is_any<wire::import_batch, wire::delete_conversation, wire::erase_conversation,
+                       wire::get_conversation_deletion>(x.what.body))
     return {ec::retry, "the conversation is being imported"};
   return ec::none;
 }
@@ -580,20 +637,40 @@ bool room::ready(const waiting_request& x) {
 void room::decide(const waiting_request& x) {
   if (auto code = state_.verdict_on(x); code != ec::none && !may_be_repeat(x))
     return log_.refuse(x, code);
-  if (!state_.tenant.empty() || state_.type() != nullptr)
+  if (!state_.tenant.empty() || state_.type() != nullptr || !state_.app_policy.is_of_none())
     if (auto wrong = policies_.why_closed(*x.from); wrong != ec::none)
       return log_.refuse(x, wrong);
   auto ask = [this, &x](auto& body) {
     return ask_all([&](auto&&... parts) { return (decided_by(parts, x, body) || ...); });
   };
+  if (is_first_change_of_watcher(x))
+    remember_watcher(state_, log_, *x.from);
   auto head = state_.head;
   auto could = policies_.before(x);
+  auto uses_reserve =
+    !std::holds_alternative<wire::send>(x.what.body)
+    && frees_space(x, state_.conversation ? state_.conversation->keep : wire::retention{});
+  if (uses_reserve)
+    log_.use_reserve(true);
   if (!x.what.body.visit(ask))
     log_.refuse(x, ec::unsupported);
+  if (state_.head != head && wire::is_any<wire::revise, wire::change_room>(x.what.body)
+      && !audit_action(*x.from, x.what.body).empty())
+    log_.audit(x);
   if (!could.empty())
     policies_.tell_changes(could);
   if (!state_.flagged.empty())
     note_flagged(head);
+  if (uses_reserve)
+    log_.use_reserve(false);
+}
+
+bool room::is_first_change_of_watcher(const waiting_request& x) const {
+  return state_.is_watchable()
+         && wire::is_any<wire::send, wire::revise, wire::vote, wire::end_poll, wire::kick,
+                         wire::expel, wire::change_members>(x.what.body)
+         && state_.members.find(x.from->user) == nullptr && state_.is_watcher(*x.from)
+         && (state_.can(*x.from) & writing_permissions) != 0;
 }
 
 /// The case is written together with the record, unless the request was refused after all.
@@ -619,6 +696,8 @@ void room::release(pending_append& done, untold& news) {
     responses_.add(done.answers);
   else
     move_behind(out.parcels, done.answers);
+  if (!done.changed_members.empty() && is_watched())
+    rare_->watchers.publish(done.changed_members);
   if (news.bytes + done.bytes_to_come > limits::append_bytes)
     publish(news);
   news.bytes += done.bytes_to_come;
@@ -664,6 +743,8 @@ void room::publish(untold& news) {
   auto what = std::exchange(news, {});
   if (what.messages.empty())
     return;
+  if (is_watched())
+    rare_->watchers.publish(what.messages);
   online_.tell(state_.id,
                new_messages{std::make_shared<const burst>(
                  burst{state_.id, std::move(what.messages), state_.now.steady})},

@@ -7,8 +7,9 @@
 #include "actors/core/room/additions/reminders.hpp"
 #include "actors/core/room/additions/scheduled_messages.hpp"
 #include "actors/core/room/additions/signals.hpp"
-#include "actors/core/room/backfill.hpp"
 #include "actors/core/room/housekeeping.hpp"
+#include "actors/core/room/jobs/conversation_deletion.hpp"
+#include "actors/core/room/jobs/wipes.hpp"
 #include "actors/core/room/lookups.hpp"
 #include "actors/core/room/members/absentees.hpp"
 #include "actors/core/room/members/audience.hpp"
@@ -16,9 +17,8 @@
 #include "actors/core/room/members/inbox_checks.hpp"
 #include "actors/core/room/members/member_cursors.hpp"
 #include "actors/core/room/members/member_keys.hpp"
+#include "actors/core/room/members/room_watchers.hpp"
 #include "actors/core/room/moderation/case_commands.hpp"
-#include "actors/core/room/moderation/conversation_end.hpp"
-#include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/room/requests/contact_requests.hpp"
 #include "actors/core/room/requests/disappearing_requests.hpp"
 #include "actors/core/room/requests/export_requests.hpp"
@@ -133,11 +133,11 @@ private:
   struct rare_parts {
     explicit rare_parts(room& owner);
 
-    conversation_end end;
+    room_jobs jobs;
+    conversation_deletion end;
     moderation_log trail;
     case_book cases;
     housekeeping chores;
-    core::backfill backfill;
     grow_requests growing;
     revision_requests revisions;
     contact_requests contacts;
@@ -157,6 +157,7 @@ private:
     thread_requests followers;
     disappearing_requests disappearing;
     case_commands verdicts;
+    live_clearing screens;
     core::wipes wipes;
     roster_requests rosters;
     addition_rates rates;
@@ -165,6 +166,8 @@ private:
     core::signals signals;
     core::reminders reminders;
     scheduled_messages scheduled;
+    profile_cache profiles;
+    room_watchers watchers;
   };
 
   rare_parts& rare();
@@ -173,8 +176,12 @@ private:
     return rare_ && rare_->end.has_begun();
   }
 
-  bool has_wipes() const noexcept {
-    return rare_ && !rare_->wipes.idle();
+  bool has_jobs() const noexcept {
+    return rare_ && rare_->jobs.runner.size() != 0;
+  }
+
+  bool is_watched() const noexcept {
+    return rare_ && rare_->watchers.is_watched();
   }
 
   size_t growing_messages() const noexcept {
@@ -189,7 +196,7 @@ private:
   };
 
   /// The part of the room that may read and write. A chore keeps its turn while it waits for rows.
-  enum class turn : uint8_t { requests, tasks, index, wipe };
+  enum class turn : uint8_t { requests, tasks, index, job };
 
   /// What came before the room was loaded, and may have woken it.
   struct early_events {
@@ -198,6 +205,7 @@ private:
     std::map<user_id, ask_rest> rests;
     std::vector<command> commands;
     std::vector<place_order> places;
+    std::map<session_id, watch_lease> leases;
   };
 
   void on(requests&& x);
@@ -214,10 +222,12 @@ private:
   void on(const command& x);
   void on(const wipe_order& x);
   void on(const place_order& x);
-  void on(const tenant_news& x);
+  void on(const job_news& x);
+  void on(const watch_lease& x);
   void enqueue(waiting_request&& x);
-  void take_while_ending(room_event& x);
   void follow_end_order();
+  void run_deletion();
+  void start_due_jobs();
   void decide_rest(const ask_rest& x);
 
   void load(const rows& found);
@@ -232,6 +242,7 @@ private:
   bool ready(const waiting_request& x);
   void decide(const waiting_request& x);
   void note_flagged(seq_t head_before);
+  bool is_first_change_of_watcher(const waiting_request& x) const;
   bool may_be_repeat(const waiting_request& x) const;
 
   /// Calls `f` with everything that decides requests.
@@ -249,7 +260,7 @@ private:
       lazily(&rare_parts::disappearing), member_keys_, lazily(&rare_parts::rosters),
       lazily(&rare_parts::verdicts), lazily(&rare_parts::annotations), lazily(&rare_parts::polls),
       lazily(&rare_parts::signals), lazily(&rare_parts::reminders), lazily(&rare_parts::scheduled),
-      lazily(&rare_parts::end));
+      lazily(&rare_parts::end), lazily(&rare_parts::watchers), lazily(&rare_parts::screens));
   }
 
   head head_for(user_id member) const;
@@ -266,6 +277,7 @@ private:
   ec execute(const passivate& x);
   ec execute(const dissolve& x);
   ec execute(const erase_messages& x);
+  ec execute(const repeat_erasure& x);
   void show_message(uint64_t ticket, const inspect_message& which);
   facts describe() const;
 
@@ -274,7 +286,7 @@ private:
   fifo<waiting_request> backlog_;
   turn turn_ = turn::requests;
   bool front_has_begun_ = false; ///< The first request of the backlog may have read rows.
-  size_t before_chore_ = 0; ///< Requests that are decided before the next tasks, or step of a wipe.
+  size_t before_chore_ = 0; ///< Requests that are decided before the next tasks, or step of a job.
   std::chrono::microseconds last_used_{};
 
   room_state state_;
@@ -284,7 +296,7 @@ private:
   held_responses responses_;
   inbox_checks checks_;
   room_policies policies_;
-  std::unique_ptr<tenant_news> end_order_; ///< Until the tenant is known to be deleted.
+  std::unique_ptr<job_news> end_order_; ///< Until the room is loaded, and its tenant is known.
   member_keys member_keys_;
   exactly_once results_;
   audience online_;

@@ -31,6 +31,13 @@ bool is_own_timer(const waiting_request& x) {
   return !x.from->session && wire::is_any<wire::schedule, wire::remind>(x.what.body);
 }
 
+/// A watcher's row gives no access, except to repeat a send and to recall own messages.
+bool counts_as_stranger(const room_state& room, const record::member& x,
+                        const wire::client_body& body) {
+  return !has_stay(x) && !room.is_direct()
+         && !wire::is_any<wire::send, wire::revise, wire::leave>(body);
+}
+
 /// Returns the groups of access::non_members to which the caller belongs.
 unsigned non_member_groups(const room_state& room, const origin& who) {
   unsigned result = access::everyone;
@@ -46,6 +53,7 @@ unsigned non_member_groups(const room_state& room, const origin& who) {
   add(access::moderators, who.is_service() && room.has_row());
   add(access::readers, room.is_read_by(who));
   add(access::managers, room.is_managed_by(who));
+  add(access::watchers, room.is_watcher(who));
   return result;
 }
 
@@ -68,7 +76,10 @@ ec why_foreign(const room_state& room, const waiting_request& x) {
 
 bool is_hidden_from(const room_state& room, const waiting_request& x) {
   auto& body = x.what.body;
-  if (auto member = room.members.find(x.from->user))
+  if (x.from->kind == caller_kind::viewer)
+    return !room.is_watcher(*x.from);
+  if (auto member = room.members.find(x.from->user);
+      member && !counts_as_stranger(room, *member, body))
     return member->name == deleted_name && !wire::is_any<wire::leave, wire::change_contact>(body)
            && !is_own_timer(x);
   if (is_own_timer(x) || is_addressed_to_user(body) || is_disabled_search(room, body))

@@ -70,8 +70,10 @@ void room::on(const command& x) {
     return;
   }
   auto& out = *state_.out;
+  if (is_ending())
+    return out.outcomes.push_back({x.ticket, rare().end.refusal()});
   auto verdicts = [this]() -> auto& { return rare().verdicts; };
-  auto is_of_case = [&](const auto& what) { return executed_by(verdicts, x.ticket, what); };
+  auto is_of_case = [&](const auto& what) { return executed_by(verdicts, x, what); };
   if (!failed() && x.what->visit(is_of_case))
     return;
   if (!state_.conversation)
@@ -84,9 +86,15 @@ void room::on(const command& x) {
       return out.outcomes.push_back({x.ticket, ec::unknown_message});
     return reads_.look_up(named_records(state_.id, named->seqs), [this, x](const rows& found) {
       auto targets = targets_of(std::get<erase_messages>(*x.what).seqs, found);
+      log_.use_reserve(true);
       auto code = targets.has_event ? ec::forbidden : execute(erase_messages{targets.seqs});
-      log_.building().outcomes.push_back({x.ticket, code});
-      log_.flush();
+      facts shown;
+      if (code == ec::none)
+        log_.audit(x);
+      if (code == ec::none && !state_.tenant.empty())
+        shown.emplace_back("tenant", state_.tenant);
+      log_.building().outcomes.push_back({x.ticket, code, std::move(shown)});
+      log_.use_reserve(false);
     });
   }
   auto code = x.what->visit([this](const auto& what) {
@@ -94,7 +102,10 @@ void room::on(const command& x) {
       return execute(what);
     return ec::unsupported;
   });
-  outcome result{x.ticket, code, describe()};
+  if (code == ec::none)
+    log_.audit(x);
+  auto is_refused = code == ec::retry || (code != ec::none && failed());
+  outcome result{x.ticket, code, is_refused ? facts{} : describe()}; // Facts hide a code.
   if (!log_.is_building())
     return out.outcomes.push_back(std::move(result));
   log_.building().outcomes.push_back(std::move(result));
@@ -130,6 +141,17 @@ ec room::execute(const erase_messages& x) {
   if (failed())
     return state_.failure;
   order_wipe(state_, log_, {.by = std::string{service_name}, .seqs = x.seqs});
+  return ec::none;
+}
+
+/// The deletion goes on when this append is durable.
+ec room::execute(const repeat_erasure&) {
+  if (failed())
+    return state_.failure;
+  if (turn_ != turn::requests || reads_.hold_up())
+    return ec::retry;
+  log_.flush();
+  rare().end.erase_for();
   return ec::none;
 }
 

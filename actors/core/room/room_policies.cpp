@@ -42,13 +42,12 @@ bool room_policies::know_settings(const waiting_request& x) {
 bool room_policies::know() {
   return know(room_.tenant_policy, room_.tenant, tenant_owner)
          && know(room_.type_policy,
-                 room_.conversation ? room_.conversation->type : std::string_view{}, type_owner);
+                 room_.conversation ? room_.conversation->type : std::string_view{}, type_owner)
+         && know(room_.app_policy, has_app_words(room_.settings) ? app_policy_name : "",
+                 [](std::string_view) { return app_words_owner(); });
 }
 
-bool room_policies::know(policy_view& view, std::string_view name,
-                         user_id (*owner_of)(std::string_view)) {
-  if (view.is_fresh(name, board_, room_.now.steady))
-    return true;
+bool room_policies::renew(policy_view& view, std::string_view name, owner_function owner_of) {
   auto read = [this](auto queries, const auto& then) {
     auto pass_on = [then](const rows& x) { then(x.code == ec::none ? &x.results : nullptr); };
     reads_.load_elsewhere(std::move(queries), pass_on, false);
@@ -58,10 +57,11 @@ bool room_policies::know(policy_view& view, std::string_view name,
 
 /// The node's own requests go on, and so do those of unbound keys until the deletion begins.
 complaint room_policies::why_closed(const origin& who) const {
-  if (auto wrong = room_.type_policy.failure(); wrong != ec::none)
-    return wrong;
-  if (auto wrong = room_.tenant_policy.failure(); wrong != ec::none || !who.session)
-    return wrong;
+  for (auto view : {&room_.app_policy, &room_.type_policy, &room_.tenant_policy})
+    if (view->has_failed())
+      return view->failure();
+  if (!who.session || room_.tenant_policy.is_of_none())
+    return ec::none;
   auto is_suspended = room_.tenant_policy.state() == wire::tenant_state::suspended;
   return is_suspended && who.is_trusted() && !who.bound ? ec::none
                                                         : room_.tenant_policy.why_closed();

@@ -10,8 +10,8 @@
 
 namespace parley::core {
 
-/// Keeps what a room knows of its tenant and of its type fresh, and tells members who are online
-/// when their permissions change. A room with neither reads nothing.
+/// Keeps what a room knows of its tenant, its type and the app's word lists fresh, and tells
+/// members who are online when their permissions change. A room with none of them reads nothing.
 class room_policies {
 public:
   using permissions_of_users = std::vector<std::pair<user_id, permission_set>>;
@@ -28,7 +28,8 @@ public:
   /// Returns true if the policies are known for this request. Reads them if not.
   bool ready(const waiting_request& x) {
     auto is_plain = room_.tenant.empty() && room_.conversation && room_.conversation->type.empty()
-                    && !x.from->is_service() && !room_.has_words();
+                    && !x.from->is_service() && !room_.has_words()
+                    && !has_app_words(room_.settings);
     return is_plain || (know_settings(x) && know());
   }
 
@@ -55,7 +56,14 @@ public:
 private:
   permissions_of_users of_those_online() const;
   bool know_settings(const waiting_request& x);
-  bool know(policy_view& view, std::string_view name, user_id (*owner_of)(std::string_view));
+
+  using owner_function = user_id (*)(std::string_view name);
+
+  bool know(policy_view& view, std::string_view name, owner_function owner_of) {
+    return view.is_fresh(name, board_, room_.now.steady) || renew(view, name, owner_of);
+  }
+
+  bool renew(policy_view& view, std::string_view name, owner_function owner_of);
 
   room_state& room_;
   room_log& log_;

@@ -23,6 +23,17 @@ struct room_rules {
   std::chrono::seconds keep_reports = limits::decided_case_for; ///< After their decision.
   uint16_t format = record::format_released; ///< The disk format that all nodes have agreed on.
   bool previews = false;                     ///< The node fetches link previews.
+
+  /// How new messages are indexed.
+  record::search_level search_level() const noexcept {
+    using enum record::search_level;
+    return !search ? none : search_prefixes ? prefixes : words;
+  }
+
+  /// How earlier messages are to be indexed. An older node would not lower a conversation's level.
+  record::search_level backfill_level() const noexcept {
+    return format >= record::format_with_app_settings ? search_level() : record::search_level::none;
+  }
 };
 
 } // namespace parley

@@ -6,6 +6,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/messages.hpp"
 
+#include "actors/core/access/field_rules.hpp"
 #include "schema/client/written_texts.hpp"
 #include <algorithm>
 #include <bit>
@@ -40,6 +41,14 @@ history_view room_state::view_of(const origin& who, bool shared) const {
   if (is_read_by(who))
     return history_view::of_all();
   auto member = members.find(who.user);
+  if ((member == nullptr || member->left != 0) && is_watcher(who)) {
+    auto own = member != nullptr ? history_view::of_member(*member, 0) : history_view{};
+    begin_stay(own, head + 1);
+    auto from = shared ? conversation->shared_from : 0;
+    if (who.watching_since != 0)
+      from = from == 0 ? who.watching_since : std::min(from, who.watching_since);
+    return history_view::of_member(own, from);
+  }
   if (member == nullptr)
     return {};
   return history_view::of_member(*member, shared && conversation ? conversation->shared_from : 0);
@@ -50,7 +59,7 @@ bool room_state::sees(const origin& who, seq_t seq) const {
 }
 
 bool room_state::may_refer_to(const origin& who, seq_t seq) const {
-  return who.is_service() ? keeps(seq) : sees(who, seq);
+  return who.is_service() || is_moderated_by(who) ? keeps(seq) : sees(who, seq);
 }
 
 std::optional<record::revised> room_state::revised_for(const origin& who, const row& x) const {
@@ -78,16 +87,59 @@ bool room_state::is_managed_by(const origin& who) const noexcept {
 
 bool room_state::has_rank_for(const origin& who, permission what) const {
   auto member = members.current(who.user);
-  return is_managed_by(who)
+  return is_managed_by(who) || (is_moderated_by(who) && (moderator_permissions & set_of(what)) != 0)
          || (member != nullptr && (standing_of(*member).can & set_of(what)) != 0);
 }
 
 bool room_state::outranks(const origin& who, user_id whom) const {
   auto own = members.current(who.user);
   auto theirs = members.current(whom);
-  return is_managed_by(who)
-         || (own != nullptr
-             && standing_of(*own).rank > (theirs ? standing_of(*theirs).rank : role_ranks.front()));
+  auto rank = own != nullptr ? standing_of(*own).rank : uint8_t{0};
+  if (is_moderated_by(who))
+    rank = std::max(rank, role_ranks[static_cast<size_t>(wire::room_role::admin)]);
+  return is_managed_by(who) || rank > (theirs ? standing_of(*theirs).rank : role_ranks.front());
+}
+
+/// The rules are those of joining.
+complaint room_state::why_no_watcher(const origin& who) const {
+  if (!is_watchable())
+    return conversation->dissolved
+             ? complaint{ec::dissolved}
+             : forbidden(
+                 "only members can watch this room",
+                 "it must be open, not sealed or live, and have a type with 'watcher_role'");
+  if (who.tenant != tenant || is_forgotten(who.user))
+    return ec::unknown_conversation;
+  if (who.kind == caller_kind::viewer)
+    return std::ranges::count(who.viewed_rooms, id) != 0 ? ec::none : ec::unknown_conversation;
+  if (who.role != record::role::person)
+    return ec::not_member;
+  if (members.list_of(who.user, now.trusted()) == wire::member_list::banned) {
+    auto& reason = members.outsiders().at(who.user).reason;
+    return {ec::banned, reason.empty() ? reason : reason + ": " + std::string{text_of(ec::banned)}};
+  }
+  if (auto before = members.find(who.user); before != nullptr && before->removed)
+    return forbidden("you were removed from this room", "ask a member for an invitation");
+  return who.moderator ? ec::none : access::check_right(who, user_right::join_rooms);
+}
+
+/// An app role that restricts a past member still does.
+permission_set room_state::granted_to_watcher(const origin& who) const {
+  if (who.kind == caller_kind::viewer)
+    return 0;
+  auto result = watcher_role_of(*conversation, type())->can & watcher_permissions;
+  auto before = members.find(who.user);
+  return before != nullptr && !before->app_role.empty() ? result & standing_of(*before).can
+                                                        : result;
+}
+
+complaint room_state::allows_watcher(const origin& who, permission_set all) const {
+  if (auto lacking = all & ~granted_to_watcher(who); lacking != 0)
+    return forbidden(lack_of(permissions, static_cast<permission>(std::countr_zero(lacking))),
+                     "you only watch this room; join it");
+  auto own = members.find(who.user);
+  auto is_muted = conversation->quiet || (own != nullptr && own->muted_until > now.trusted());
+  return is_muted && (all & speaking_permissions) != 0 ? ec::muted : ec::none;
 }
 
 permission_set room_state::can(const record::member& x) const {
@@ -114,6 +166,12 @@ complaint room_state::allows(const origin& who, permission_set all) const {
     return is_over && (all & ~cleanup_permissions) != 0 ? ec::dissolved : ec::none;
   auto member =
     all == set_of(permission::recall_own) ? members.find(who.user) : participant(who.user);
+  if (is_moderated_by(who) && (all & ~moderator_permissions) == 0) {
+    auto own = members.find(who.user);
+    return writes && own != nullptr && own->muted_until > now.trusted() ? ec::muted : ec::none;
+  }
+  if ((member == nullptr || !has_stay(*member)) && is_watcher(who))
+    return allows_watcher(who, all);
   if (member == nullptr && !(writes && who.is_service()))
     return ec::not_member;
   if (is_direct() && writes) {
@@ -154,11 +212,19 @@ complaint room_state::allows_writing(const origin& who) const {
            : wrong;
 }
 
+void room_state::apply_defaults(bool with_directory) {
+  auto& defaults = app_of(settings);
+  if (conversation->type.empty())
+    conversation->type = defaults.room_type;
+  if (conversation->directory.empty() && with_directory)
+    conversation->directory = defaults.directory_in(tenant);
+}
+
 judged_text room_state::judge(const origin& who, std::string_view text, size_t most) {
   if (!judges(who))
     return {.text = text};
-  auto result =
-    judge_text(text, cut_to(who.replacement, most), {tenant_policy.words(), type_policy.words()});
+  auto result = judge_text(text, cut_to(who.replacement, most),
+                           {tenant_policy.words(), type_policy.words(), app_policy.words()});
   flagged = result.flagged;
   return result;
 }
@@ -175,7 +241,8 @@ judged_text room_state::judge(const origin& who, wire::content& x) {
   wire::for_each_text(x, [this, &result](wire::text_field field, std::string_view label) {
     if (field == wire::text_field::text)
       return;
-    auto one = judge_text(label, {}, {tenant_policy.words(), type_policy.words()});
+    auto one =
+      judge_text(label, {}, {tenant_policy.words(), type_policy.words(), app_policy.words()});
     result.refused = result.refused || one.refused || one.rewritten;
     if (flagged.empty())
       flagged = one.flagged;

@@ -5,6 +5,7 @@
 #include "actors/core/mail/before_send.hpp"
 #include "actors/core/policy/judged_text.hpp"
 #include "actors/core/policy/policy_view.hpp"
+#include "actors/core/policy/watchable.hpp"
 #include "actors/core/room/members/contact_relation.hpp"
 #include "actors/core/room/members/roster.hpp"
 #include "actors/core/room/permissions.hpp"
@@ -47,12 +48,14 @@ struct room_state {
   std::string tenant; ///< Until the conversation has a row, that of the request that is decided.
   policy_view tenant_policy;
   policy_view type_policy;
+  policy_view app_policy;
   std::string flagged; ///< The listed words in the request that is decided, if they open a case.
   seq_t head = 0;
   ordinal_t ordinal = 0;
   uint32_t aside = 0; ///< That of the last record.
   time_us last_time = 0;
   time_us due = 0; ///< When something ends that is kept for a time (housekeeping.hpp); 0: never.
+  uint32_t viewers = 0; ///< As last published (members/room_watchers.hpp).
 
   /// The members' keys as they were last read (members/member_keys.hpp).
   struct {
@@ -199,6 +202,32 @@ struct room_state {
            || (standing_of(x).can & set_of(permission::see_members)) != 0;
   }
 
+  bool is_watchable() const noexcept {
+    return conversation && watcher_role_of(*conversation, type()) != nullptr && !is_vacant();
+  }
+
+  /// Returns true for a moderator of the tenant in a watchable room, as a member or not.
+  bool is_moderated_by(const origin& who) const {
+    return who.moderator && is_watchable() && why_no_watcher(who) == ec::none;
+  }
+
+  /// Returns why a non-member may not watch the room.
+  complaint why_no_watcher(const origin& who) const;
+
+  /// Returns true for a non-member who may watch the room, whether a connection does or not.
+  bool is_watcher(const origin& who) const {
+    return is_watchable() && members.current(who.user) == nullptr
+           && why_no_watcher(who) == ec::none;
+  }
+
+  /// Returns the permissions of a watcher's role, whatever the room's state.
+  permission_set granted_to_watcher(const origin& who) const;
+
+  /// The room's sort time (core/timeline/room_order.hpp).
+  time_us sort_time() const noexcept {
+    return sort_time_of(*conversation, ordinal, last_time);
+  }
+
   /// Returns the permissions that a member of a room has now.
   permission_set can(const record::member& x) const;
 
@@ -218,6 +247,8 @@ struct room_state {
 
   complaint allows(const origin& who, permission_set all) const;
 
+  complaint allows_watcher(const origin& who, permission_set all) const;
+
   /// The same for a user who needs only one way to write.
   complaint allows_writing(const origin& who) const;
 
@@ -227,8 +258,12 @@ struct room_state {
   }
 
   bool has_words() const noexcept {
-    return tenant_policy.words() != nullptr || type_policy.words() != nullptr;
+    return tenant_policy.words() != nullptr || type_policy.words() != nullptr
+           || app_policy.words() != nullptr;
   }
+
+  /// Gives a new room the app's default type and directory, unless it has its own.
+  void apply_defaults(bool with_directory);
 
   /// Applies both to a text that may have `most` bytes, and notes what is `flagged`.
   judged_text judge(const origin& who, std::string_view text, size_t most);

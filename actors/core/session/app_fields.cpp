@@ -1,5 +1,6 @@
 #include "actors/core/session/app_fields.hpp"
 
+#include "actors/core/policy/word_filter.hpp"
 #include "actors/core/session/additions_check.hpp"
 #include "actors/core/session/requests.hpp"
 #include "actors/core/session/rich_check.hpp"
@@ -117,7 +118,7 @@ struct has_policy_field {
 
 struct has_exact_list_field {
   bool operator()(const wire::list_conversations& x) const {
-    return x.current || x.previews;
+    return x.current || x.previews || x.compact;
   }
 
   bool operator()(const wire::read_history& x) const {
@@ -128,6 +129,54 @@ struct has_exact_list_field {
   bool operator()(const T& x) const {
     if constexpr (requires { x.unseen_from; })
       return x.unseen_from != 0;
+    return false;
+  }
+};
+
+/// Older nodes answer a list without `by_sort_time`, and their page says so.
+struct has_channel_field {
+  bool operator()(const wire::room_type& x) const {
+    return !x.watcher_role.empty();
+  }
+
+  bool operator()(const wire::read_history& x) const {
+    return x.skip != wire::skipped_events::none;
+  }
+
+  bool operator()(const wire::list_members& x) const {
+    return !x.prefix.empty();
+  }
+
+  bool operator()(const wire::put_user& x) const {
+    return x.changes.moderator;
+  }
+
+  bool operator()(const wire::set_push& x) const {
+    return x.thread_mentions;
+  }
+
+  template <class T>
+  bool operator()(const T&) const {
+    return false;
+  }
+};
+
+struct has_settings_field {
+  bool operator()(const wire::room_type& x) const {
+    return !x.preset.empty();
+  }
+
+  bool operator()(const wire::change_room& x) const {
+    return x.if_changed;
+  }
+
+  /// An older node would refuse the words that a list exempts.
+  bool operator()(const wire::put_words& x) const {
+    return std::ranges::any_of(entries_of(x.lines), is_exemption);
+  }
+
+  template <class T>
+  bool operator()(const T&) const {
     return false;
   }
 };
@@ -152,6 +201,10 @@ struct has_spans {
 } // namespace
 
 uint16_t format_of(const wire::client_body& x) {
+  if (x.visit(has_settings_field{}))
+    return record::format_with_app_settings;
+  if (x.visit(has_channel_field{}))
+    return record::format_with_channels;
   if (x.visit(has_exact_list_field{}))
     return record::format_with_list_index;
   if (auto type = std::get_if<wire::room_type>(&x); type != nullptr && type->push_every_message)

@@ -157,8 +157,6 @@ complaint check_outline(const wire::import_batch& x) {
   if (!x.users.empty() && (x.users.size() != 2 || !x.bans.empty() || x.dissolved))
     return {ec::malformed,
             "a direct chat must have two 'users', and cannot have bans or be dissolved"};
-  if (x.users.empty() && std::ranges::any_of(x.members, &wire::member_state::unlisted))
-    return {ec::malformed, "only a user of a direct chat can be 'unlisted'"};
   if (!x.key.empty() && x.head && x.head->orphaned)
     return {ec::malformed, "a room with a key is managed, and so cannot be 'orphaned'"};
   auto is_for_rooms = [](auto& y) {

@@ -20,7 +20,8 @@ constexpr auto is_never_shed = table_of_requests<
   // They reduce the node's work, or decide whether a user gets notifications.
   wire::ack, wire::settle, wire::confirm_notices, wire::set_presence,
   // They end access.
-  wire::logout, wire::revoke, wire::change_password, wire::expel,
+  wire::logout, wire::revoke, wire::change_password, wire::expel, wire::deactivate_user,
+  wire::schedule_tenant_deletion, wire::clear_live,
   // They have queues of their own, or wait on purpose.
   wire::login, wire::quiet_login, wire::ticket_login, wire::act_for, wire::prove,
   wire::register_account, wire::pull, wire::put_file, wire::get_file, wire::get_avatar>();
@@ -29,7 +30,7 @@ bool locks_out(const wire::client_body& x) {
   if (auto user = std::get_if<wire::put_user>(&x))
     return user->changes.locked && user->locked;
   if (auto tenant = std::get_if<wire::put_tenant>(&x))
-    return tenant->suspended;
+    return tenant->suspended || tenant->delete_after_days != 0;
   auto verdict = std::get_if<wire::judge_case>(&x);
   return verdict != nullptr && verdict->decision == wire::case_decision::locked;
 }

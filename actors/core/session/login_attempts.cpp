@@ -1,10 +1,9 @@
 #include "actors/core/session/login_attempts.hpp"
 
+#include "actors/core/access/audit_events.hpp"
 #include "actors/core/session/request_route.hpp"
-#include "actors/core/session/requests.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/logins.hpp"
-#include "schema/tenants.hpp"
 
 #include <algorithm>
 #include <array>
@@ -13,30 +12,10 @@ namespace parley::core {
 
 namespace {
 
-/// What the audit log calls a request; nothing for most.
-std::string_view audit_name(const wire::client_body& x) {
-  if (auto login = wire::login_in(x); login != nullptr && !login->token.empty())
-    return "login-by-token";
-  else if (login != nullptr && !login->jwt.empty())
-    return "login-by-jwt";
-  auto exported = std::get_if<wire::export_user>(&x);
-  return exported != nullptr
-             && (exported->file.empty() ? !exported->page.empty() : exported->offset != 0)
-           ? ""
-           : row_of(x).audited;
-}
-
-std::string_view audited_tenant(const origin& who, const wire::client_body& x) {
-  if (auto deletion = std::get_if<wire::delete_tenant>(&x))
-    return is_tenant_name(deletion->tenant) ? deletion->tenant : "";
-  if (auto quotas = std::get_if<wire::put_quotas>(&x))
-    return quotas->tenant;
-  return row_of(x).feature == wire::feature_lifecycle ? who.tenant : std::string_view{};
-}
-
-/// The lines of these are never dropped if the request has succeeded.
-constexpr std::array<std::string_view, 5> always_audited{
-  "close-account", "delete-tenant", "delete-conversation", "erase-user", "export-user"};
+/// The answer to these waits for its line.
+constexpr std::array<std::string_view, 8> data_requests{
+  "close-account", "delete-tenant",      "delete-conversation", "erase-user",
+  "export-user",   "erase-conversation", "erase-tenant",        "delete-case"};
 
 /// Whether a password in it is compared with that of an account.
 bool tries_password(const wire::client_body& x) {
@@ -70,20 +49,23 @@ ec login_attempts::admit(const origin& who, const wire::client_body& x, time now
 }
 
 void login_attempts::watch(const origin& who, const request& x) {
-  auto what = audit_name(x.body);
+  if (audit_actions[x.body.index()].empty())
+    return;
+  auto what = audit_action(who, x.body);
   if (what.empty())
     return;
   auto subject = named_user(x.body);
   auto user = subject.empty() ? who.name : *normalize_name(subject);
-  auto deletion = std::get_if<wire::delete_conversation>(&x.body);
+  auto deletes =
+    wire::is_any<wire::delete_conversation, wire::erase_conversation, wire::delete_case>(x.body);
   watched_.push_back({x.number, what, std::move(user), tries_password(x.body),
-                      std::string{audited_tenant(who, x.body)},
-                      deletion != nullptr ? deletion->conversation : conversation_id{}});
+                      what == "login-by-token" ? record::audit{} : audit_record_of(who, x.body),
+                      deletes ? *wire::conversation_of(x.body) : conversation_id{}});
 }
 
 bool login_attempts::is_data_request(uint64_t number) const {
   auto at = std::ranges::find(watched_, number, &watched::number);
-  return at != watched_.end() && std::ranges::count(always_audited, at->what) != 0;
+  return at != watched_.end() && std::ranges::count(data_requests, at->what) != 0;
 }
 
 std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number, ec outcome,
@@ -100,17 +82,15 @@ std::optional<login_attempts::line> login_attempts::take_outcome(uint64_t number
     from.passwords.give_back(guess_rate);
   auto not_now = retry_after(outcome) && outcome != ec::too_many_attempts;
   auto comes_back = outcome == ec::none && x.what == "login-by-token";
-  auto comes_in = outcome == ec::none && (x.what == "login" || x.what == "register");
-  auto is_kept = outcome == ec::none && std::ranges::count(always_audited, x.what) != 0;
   if (not_now || comes_back)
     return std::nullopt;
-  if (!comes_in && !is_kept) {
+  if (outcome != ec::none || x.what == "act") { // Each HTTP request with Parley-As repeats `act`.
     auto drops = !from.told.take(told_rate, now);
     auto is_marked = from.drops_lines.exchange(drops);
     if (drops)
       return is_marked ? std::nullopt : std::optional{line{"lines-dropped", "-", ec::too_fast}};
   }
-  return line{x.what, std::move(x.user), outcome, std::move(x.tenant), x.conversation};
+  return line{x.what, std::move(x.user), outcome, std::move(x.change), x.conversation};
 }
 
 } // namespace parley::core

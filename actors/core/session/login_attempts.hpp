@@ -24,8 +24,9 @@ public:
     std::string_view what;
     std::string user; ///< Whom it is about.
     ec outcome = ec::none;
-    std::string tenant{};           ///< The one that the request changes, or deletes or exports in.
+    record::audit change{};         ///< Its tenant, target and detail.
     conversation_id conversation{}; ///< The one that it deletes.
+    bool is_pending = false;        ///< That deletion goes on after the answer.
   };
 
   login_attempts(session_commons& node, address_limits::entry* from) : node_(node), from_(from) {
@@ -64,7 +65,7 @@ private:
     std::string_view what;
     std::string user;
     bool password; ///< Holds one, which may be wrong.
-    std::string tenant;
+    record::audit change;
     conversation_id conversation;
   };
 

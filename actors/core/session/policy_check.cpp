@@ -1,12 +1,13 @@
 #include "actors/core/session/policy_check.hpp"
 
-#include "actors/core/policy/word_filter.hpp"
+#include "actors/core/policy/word_list_check.hpp"
 #include "actors/core/session/app_fields.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/policy.hpp"
 #include "schema/rights.hpp"
+#include "schema/room_presets.hpp"
 #include "schema/tenants.hpp"
 
 #include <set>
@@ -42,6 +43,17 @@ complaint check_role(const wire::typed_role& x) {
   return check_named(permissions, x.can);
 }
 
+complaint check_preset(const wire::room_type& x) {
+  for (auto field : x.without)
+    if (std::ranges::count(preset_fields, field) == 0) {
+      std::string text = "'without' can contain only";
+      for (auto name : preset_fields)
+        text.append(" ").append(name);
+      return {ec::malformed, text};
+    }
+  return x.preset.empty() ? ec::none : check_named(room_presets(), {x.preset});
+}
+
 } // namespace
 
 complaint check_tenant_name(std::string_view x) {
@@ -68,6 +80,13 @@ complaint check_policy(const wire::room_type& x) {
     if (!names.insert(role.name).second)
       return {ec::malformed, "the role " + in_quotes(role.name) + " is listed twice"};
   }
+  if (auto wrong = check_preset(x); wrong != ec::none)
+    return wrong;
+  auto type = declared_type(x);
+  if (type.roles.size() > limits::roles_per_type)
+    return over(limits::roles_per_type, "roles in a room type, with those of its preset");
+  if (!type.watcher_role.empty() && find_named(type.roles, type.watcher_role) == nullptr)
+    return {ec::malformed, "'watcher_role' must be the name of one of the type's 'roles'"};
   return check_rights_name(x.type, "room type");
 }
 
@@ -109,24 +128,25 @@ complaint check_policy(const wire::ask_words& x) {
 }
 
 complaint check_policy(const wire::put_words& x) {
-  if (x.lines.size() > limits::word_list_bytes)
-    return over(limits::word_list_bytes, "bytes in a word list");
-  if (!is_utf8(x.lines))
-    return {ec::bad_text, "a word list must be UTF-8"};
-  auto entries = entries_of(x.lines);
-  if (entries.size() > limits::listed_words)
-    return over(limits::listed_words, "entries in a word list");
-  for (auto entry : entries) {
-    if (entry.size() > limits::listed_word_bytes)
-      return over(limits::listed_word_bytes, "bytes in a line of a word list");
-    if (!word_filter::can_match(entry))
-      return {ec::bad_text, "the entry " + in_quotes(entry) + " has no letter, digit or symbol"};
-    if (word_filter::has_punctuation_at_an_end(entry))
-      return {ec::bad_text,
-              "the entry " + in_quotes(entry)
-                + " begins or ends with punctuation, and would also match without it"};
-  }
+  if (auto wrong = check_word_lines(x.lines); wrong != ec::none)
+    return wrong;
   return check_policy(static_cast<const wire::ask_words&>(x));
+}
+
+complaint check_policy(const wire::app_settings& x) {
+  if (x.registration > wire::registration::closed || x.presence > wire::visibility::nobody)
+    return ec::malformed;
+  if (auto wrong = check_directory(x.directory); wrong != ec::none)
+    return wrong;
+  return check_rights_name_if_any(x.room_type, "room type");
+}
+
+complaint check_policy(const wire::ask_app_words& x) {
+  return check_policy(wire::ask_words{x.action});
+}
+
+complaint check_policy(const wire::put_app_words& x) {
+  return check_policy(wire::put_words{{x.action}, x.lines});
 }
 
 complaint check_policy(const wire::find_cases& x) {

@@ -8,6 +8,7 @@
 #include "actors/core/session/reserved_names.hpp"
 #include "actors/core/session/rich_check.hpp"
 #include "actors/core/session/sealed_check.hpp"
+#include "actors/core/timeline/audit_page.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/identity.hpp"
@@ -20,6 +21,7 @@
 #include "schema/limits/requests.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/safety.hpp"
+#include "schema/limits/watchers.hpp"
 #include "schema/limits/webhooks.hpp"
 #include "schema/record.hpp"
 #include "schema/webhook.hpp"
@@ -324,6 +326,24 @@ struct body_check {
     return check_name_or_id(x.name, x.id);
   }
 
+  complaint operator()(const wire::issue_viewer_token& x) const {
+    constexpr std::chrono::seconds most = limits::short_token_for_max;
+    if (x.seconds > most.count())
+      return out_of_range("seconds", "at most " + std::to_string(most.count()), x.seconds);
+    if (x.rooms.empty() || x.rooms.size() > limits::watched_rooms)
+      return {ec::malformed,
+              "'rooms' must have 1 to " + std::to_string(limits::watched_rooms) + " room ids"};
+    return ec::none;
+  }
+
+  complaint operator()(const wire::browse_rooms& x) const {
+    return check_directory(x.directory);
+  }
+
+  complaint operator()(const wire::clear_live& x) const {
+    return first_of({check_names(x.members), check_time("time", x.time)});
+  }
+
   complaint operator()(const wire::ask_people& x) const {
     return first_of({check_names(x.names), check_extras(x.with)});
   }
@@ -338,8 +358,18 @@ struct body_check {
 
   template <class T>
     requires std::same_as<T, wire::export_user> || std::derived_from<T, wire::erase_account>
+             || std::derived_from<T, wire::deactivate_user>
   complaint operator()(const T& x) const {
     return normalize_name(x.name) ? ec::none : ec::bad_name;
+  }
+
+  complaint operator()(const wire::list_audit_records& x) const {
+    if (!x.user.empty() && !normalize_name(x.user))
+      return ec::bad_name;
+    if (auto wrong = audit_page::check({{}, x.since, x.until, std::string{x.page}});
+        wrong != ec::none)
+      return wrong;
+    return x.tenant.empty() ? ec::none : check_tenant_name(x.tenant);
   }
 
   complaint operator()(const wire::list_blocks& x) const {
@@ -535,6 +565,9 @@ struct body_check {
   }
 
   complaint operator()(const wire::read_history& x) const {
+    if (x.skip > wire::skipped_events::events
+        || (x.skip != wire::skipped_events::none && !x.folded))
+      return {ec::malformed, "'skip' needs 'folded', and must be hidden, members or events"};
     return first_of(
       {check_time("since", x.since), check_time("until", x.until), check_extras(x.with)});
   }
@@ -544,6 +577,10 @@ struct body_check {
   }
 
   complaint operator()(const wire::list_members& x) const {
+    if (x.prefix.size() > limits::search_bytes)
+      return over(limits::search_bytes, "bytes to search for");
+    if (!x.prefix.empty() && (!is_utf8(x.prefix) || x.which != wire::member_list::members))
+      return {ec::malformed, "'prefix' must be UTF-8, and searches only the current members"};
     return x.which <= wire::member_list::invited ? check_extras(x.with) : ec::malformed;
   }
 

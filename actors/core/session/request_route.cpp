@@ -55,7 +55,8 @@ struct request_route::by_contents {
 
   template <class T>
     requires is_among<T, wire::put_tenant, wire::get_tenant, wire::delete_tenant, wire::get_usage,
-                      wire::put_quotas>
+                      wire::put_quotas, wire::erase_tenant, wire::get_tenant_deletion,
+                      wire::schedule_tenant_deletion, wire::cancel_tenant_deletion>
   decider operator()(const T& x) const {
     return tenant_owner(x.tenant);
   }
@@ -64,10 +65,16 @@ struct request_route::by_contents {
     return nobody_in(shard_of(x.after));
   }
 
+  /// Any keeper can read all shards. The caller's own is known to answer.
+  decider operator()(const wire::list_audit_records&) const {
+    return nobody_in(shard_of(from.user));
+  }
+
   /// Shard 0 decides the cluster's settings.
   template <class T>
     requires is_among<T, wire::room_type, wire::delete_room_type, wire::rights_profile,
-                      wire::delete_profile, wire::ask_rights>
+                      wire::delete_profile, wire::ask_rights, wire::app_settings,
+                      wire::ask_settings, wire::put_app_words, wire::ask_app_words>
   decider operator()(const T&) const {
     return nobody_in({0});
   }

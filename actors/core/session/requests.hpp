@@ -28,7 +28,6 @@ struct request_extras {
   std::string_view feature{}; ///< By which a client knows that the node takes it; empty: all do.
   bool paged = false;         ///< Answered with a page, and takes a page's worth of credit.
   bool moves_piece = false;   ///< Of a file. These have a share of the node's credit, and no more.
-  std::string_view audited{}; ///< What the audit log calls it; empty if that has none.
 };
 
 struct request_row : request_extras {
@@ -79,6 +78,11 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_additions, record::format_with_additions},
   {wire::feature_exact_list, record::format_with_list_index},
   {wire::feature_lifecycle, record::format_with_lifecycle},
+  {wire::feature_compact, record::format_with_list_index},
+  {wire::feature_erasure, record::format_with_jobs},
+  {wire::feature_audit, record::format_with_audit},
+  {wire::feature_channels, record::format_with_channels},
+  {wire::feature_settings, record::format_with_app_settings},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -87,8 +91,8 @@ consteval request_extras of_safety(bool paged = false) {
 }
 
 /// What requests of the feature `apps` have in common.
-consteval request_extras of_apps(std::string_view audited = {}) {
-  return {.format = record::format_with_apps, .feature = wire::feature_apps, .audited = audited};
+consteval request_extras of_apps() {
+  return {.format = record::format_with_apps, .feature = wire::feature_apps};
 }
 
 consteval request_extras page_of_apps() {
@@ -98,11 +102,8 @@ consteval request_extras page_of_apps() {
 }
 
 /// What requests of the feature `sealed` have in common.
-consteval request_extras of_sealed(bool paged = false, std::string_view audited = {}) {
-  return {.format = record::format_with_sealing,
-          .feature = wire::feature_sealed,
-          .paged = paged,
-          .audited = audited};
+consteval request_extras of_sealed(bool paged = false) {
+  return {.format = record::format_with_sealing, .feature = wire::feature_sealed, .paged = paged};
 }
 
 /// Returns the extras that requests of the feature `rich` share.
@@ -117,11 +118,8 @@ consteval request_extras of_push() {
 }
 
 /// Returns the extras that requests of the feature `policy` share.
-consteval request_extras of_policy(bool paged = false, std::string_view audited = {}) {
-  return {.format = record::format_with_policy,
-          .feature = wire::feature_policy,
-          .paged = paged,
-          .audited = audited};
+consteval request_extras of_policy(bool paged = false) {
+  return {.format = record::format_with_policy, .feature = wire::feature_policy, .paged = paged};
 }
 
 /// Returns the extras that requests of the feature `additions` share.
@@ -130,12 +128,32 @@ consteval request_extras of_additions(bool paged = false) {
     .format = record::format_with_additions, .feature = wire::feature_additions, .paged = paged};
 }
 
+/// Returns the extras that requests of the feature `erasure` share.
+consteval request_extras of_erasure() {
+  return {.format = record::format_with_jobs, .feature = wire::feature_erasure};
+}
+
+/// Returns the extras that requests of the feature `audit` share.
+consteval request_extras of_audit(bool paged = false) {
+  return {.format = record::format_with_audit, .feature = wire::feature_audit, .paged = paged};
+}
+
+/// Returns the extras that requests of the feature `channels` share.
+consteval request_extras of_channels(bool paged = false) {
+  return {
+    .format = record::format_with_channels, .feature = wire::feature_channels, .paged = paged};
+}
+
+/// Returns the extras that requests of the feature `settings` share.
+consteval request_extras of_settings(bool paged = false) {
+  return {
+    .format = record::format_with_app_settings, .feature = wire::feature_settings, .paged = paged};
+}
+
 /// Returns the extras that requests of the feature `lifecycle` share.
-consteval request_extras of_lifecycle(bool paged = false, std::string_view audited = {}) {
-  return {.format = record::format_with_lifecycle,
-          .feature = wire::feature_lifecycle,
-          .paged = paged,
-          .audited = audited};
+consteval request_extras of_lifecycle(bool paged = false) {
+  return {
+    .format = record::format_with_lifecycle, .feature = wire::feature_lifecycle, .paged = paged};
 }
 
 /// How each request is routed, and which nodes know it. `access/access_table.hpp` says who may send
@@ -143,11 +161,11 @@ consteval request_extras of_lifecycle(bool paged = false, std::string_view audit
 inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>> request_table{{
   row_for<wire::unknown>("none", by::session),
   row_for<wire::hello>("hello", by::session),
-  row_for<wire::register_account>("register", by::named_inbox, {.audited = "register"}),
-  row_for<wire::login>("login", by::named_inbox, {.audited = "login"}),
-  row_for<wire::logout>("logout", by::inbox, {.audited = "logout"}),
-  row_for<wire::change_password>("changePassword", by::inbox, {.audited = "change-password"}),
-  row_for<wire::import_account>("importAccount", by::named_inbox, {.audited = "import-account"}),
+  row_for<wire::register_account>("register", by::named_inbox),
+  row_for<wire::login>("login", by::named_inbox),
+  row_for<wire::logout>("logout", by::inbox),
+  row_for<wire::change_password>("changePassword", by::inbox),
+  row_for<wire::import_account>("importAccount", by::named_inbox),
   row_for<wire::send>("send", by::contents),
   row_for<wire::ack>("ack", by::inbox),
   row_for<wire::read>("read", by::inbox),
@@ -182,8 +200,7 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::list_readers>("readers", by::room, {.paged = true}),
   row_for<wire::list_devices>("devices", by::inbox,
                               {.feature = wire::feature_devices, .paged = true}),
-  row_for<wire::revoke>("revoke", by::inbox,
-                        {.feature = wire::feature_devices, .audited = "revoke-devices"}),
+  row_for<wire::revoke>("revoke", by::inbox, {.feature = wire::feature_devices}),
   row_for<wire::set_profile>("setProfile", by::inbox, {.feature = wire::feature_devices}),
   row_for<wire::ask_profile>("profile", by::named_inbox, {.feature = wire::feature_devices}),
   row_for<wire::read_online_times>("onlineTimes", by::named_inbox,
@@ -196,18 +213,16 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
                                  {.feature = wire::feature_notices}),
   row_for<wire::prove>("prove", by::named_inbox, {.format = record::format_with_proofs}),
   row_for<wire::quiet_login>("quietLogin", by::named_inbox,
-                             {.format = record::format_with_quiet_logins, .audited = "login"}),
+                             {.format = record::format_with_quiet_logins}),
   row_for<wire::ticket_login>("ticketLogin", by::named_inbox,
                               {.format = record::format_with_quiet_logins}),
-  row_for<wire::act_for>("actFor", by::named_inbox,
-                         {.format = record::format_with_quiet_logins, .audited = "act"}),
+  row_for<wire::act_for>("actFor", by::named_inbox, {.format = record::format_with_quiet_logins}),
   row_for<wire::list_accounts>("accounts", by::contents,
                                {.format = record::format_with_quiet_logins, .paged = true}),
   row_for<wire::list_rooms>("rooms", by::contents,
                             {.format = record::format_with_quiet_logins, .paged = true}),
-  row_for<wire::close_account>(
-    "closeAccount", by::named_inbox,
-    {.format = record::format_with_quiet_logins, .audited = "close-account"}),
+  row_for<wire::close_account>("closeAccount", by::named_inbox,
+                               {.format = record::format_with_quiet_logins}),
   row_for<wire::get_avatar>(
     "getAvatar", by::named_inbox,
     {.format = record::format_with_avatars, .paged = true, .moves_piece = true}),
@@ -228,7 +243,7 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
     {.format = record::format_with_quiet_logins, .feature = wire::feature_growing, .paged = true}),
   row_for<wire::resolve>("resolve", by::session, of_apps()),
   row_for<wire::get_room>("getRoom", by::room, of_apps()),
-  row_for<wire::put_user>("putUser", by::named_inbox, of_apps("put-user")),
+  row_for<wire::put_user>("putUser", by::named_inbox, of_apps()),
   row_for<wire::issue_token>("issueToken", by::named_inbox, of_apps()),
   row_for<wire::ask_people>("people", by::inbox, page_of_apps()),
   row_for<wire::find_people>("findPeople", by::inbox, page_of_apps()),
@@ -240,7 +255,7 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::list_chats>("chats", by::contents, page_of_apps()),
   row_for<wire::pull>("pull", by::contents, page_of_apps()),
   row_for<wire::settle>("settle", by::contents, of_apps()),
-  row_for<wire::set_keys>("setKeys", by::inbox, of_sealed(false, "set-keys")),
+  row_for<wire::set_keys>("setKeys", by::inbox, of_sealed()),
   row_for<wire::ask_keys>("keys", by::inbox, of_sealed(true)),
   row_for<wire::commit_keys>("commit", by::contents, of_sealed()),
   row_for<wire::read_key_log>("keyLog", by::room, of_sealed(true)),
@@ -255,23 +270,22 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::use_vault>(
     "vault", by::inbox,
     {.format = record::format_with_readers, .feature = wire::feature_readers, .paged = true}),
-  row_for<wire::put_tenant>("putTenant", by::contents, of_policy(false, "put-tenant")),
+  row_for<wire::put_tenant>("putTenant", by::contents, of_policy()),
   row_for<wire::get_tenant>("getTenant", by::contents, of_policy()),
-  row_for<wire::delete_tenant>("deleteTenant", by::contents, of_policy(false, "delete-tenant")),
+  row_for<wire::delete_tenant>("deleteTenant", by::contents, of_policy()),
   row_for<wire::list_tenants>("tenants", by::contents, of_policy(true)),
   row_for<wire::add_outsiders>("addOutsiders", by::room, of_policy()),
-  row_for<wire::room_type>("putRoomType", by::contents, of_policy(false, "put-room-type")),
-  row_for<wire::delete_room_type>("deleteRoomType", by::contents,
-                                  of_policy(false, "delete-room-type")),
-  row_for<wire::rights_profile>("putProfile", by::contents, of_policy(false, "put-profile")),
-  row_for<wire::delete_profile>("deleteProfile", by::contents, of_policy(false, "delete-profile")),
+  row_for<wire::room_type>("putRoomType", by::contents, of_policy()),
+  row_for<wire::delete_room_type>("deleteRoomType", by::contents, of_policy()),
+  row_for<wire::rights_profile>("putProfile", by::contents, of_policy()),
+  row_for<wire::delete_profile>("deleteProfile", by::contents, of_policy()),
   row_for<wire::ask_rights>("rights", by::contents, of_policy(true)),
   row_for<wire::set_roster>("setRoster", by::room, of_policy()),
-  row_for<wire::put_words>("putWords", by::contents, of_policy(false, "put-words")),
+  row_for<wire::put_words>("putWords", by::contents, of_policy()),
   row_for<wire::ask_words>("words", by::contents, of_policy(true)),
   row_for<wire::find_cases>("cases", by::inbox, of_policy(true)),
   row_for<wire::get_case>("getCase", by::room, of_policy(true)),
-  row_for<wire::judge_case>("decideCase", by::room, of_policy(false, "decide-case")),
+  row_for<wire::judge_case>("decideCase", by::room, of_policy()),
   row_for<wire::annotate>("annotate", by::room, of_additions()),
   row_for<wire::vote>("vote", by::room, of_additions()),
   row_for<wire::end_poll>("endPoll", by::room, of_additions()),
@@ -286,13 +300,32 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::read_all>("readAll", by::inbox, of_additions()),
   row_for<wire::query_rooms>("queryRooms", by::named_inbox, of_additions(true)),
   row_for<wire::ask_delivery>("delivery", by::named_inbox, of_additions(true)),
-  row_for<wire::delete_conversation>("deleteConversation", by::room,
-                                     of_lifecycle(false, "delete-conversation")),
-  row_for<wire::export_user>("exportUser", by::named_inbox, of_lifecycle(true, "export-user")),
-  row_for<wire::erase_account>("eraseUser", by::named_inbox, of_lifecycle(false, "erase-user")),
+  row_for<wire::delete_conversation>("deleteConversation", by::room, of_lifecycle()),
+  row_for<wire::export_user>("exportUser", by::named_inbox, of_lifecycle(true)),
+  row_for<wire::erase_account>("eraseUser", by::named_inbox, of_lifecycle()),
   row_for<wire::get_erasure>("getErasure", by::named_inbox, of_lifecycle()),
   row_for<wire::get_usage>("usage", by::contents, of_lifecycle(true)),
-  row_for<wire::put_quotas>("putQuotas", by::contents, of_lifecycle(false, "put-quotas")),
+  row_for<wire::put_quotas>("putQuotas", by::contents, of_lifecycle()),
+  row_for<wire::get_user_deletion>("getUserDeletion", by::named_inbox, of_erasure()),
+  row_for<wire::erase_conversation>("eraseConversation", by::room, of_erasure()),
+  row_for<wire::get_conversation_deletion>("getConversationDeletion", by::room, of_erasure()),
+  row_for<wire::erase_tenant>("eraseTenant", by::contents, of_erasure()),
+  row_for<wire::get_tenant_deletion>("getTenantDeletion", by::contents, of_erasure()),
+  row_for<wire::delete_case>("deleteCase", by::room, of_erasure()),
+  row_for<wire::schedule_tenant_deletion>("scheduleTenantDeletion", by::contents, of_audit()),
+  row_for<wire::cancel_tenant_deletion>("cancelTenantDeletion", by::contents, of_audit()),
+  row_for<wire::deactivate_user>("deactivateUser", by::named_inbox, of_audit()),
+  row_for<wire::reactivate_user>("reactivateUser", by::named_inbox, of_audit()),
+  row_for<wire::list_audit_records>("auditRecords", by::contents, of_audit(true)),
+  row_for<wire::watch>("watch", by::room, of_channels()),
+  row_for<wire::unwatch>("unwatch", by::session, of_channels()),
+  row_for<wire::browse_rooms>("browseRooms", by::inbox, of_channels(true)),
+  row_for<wire::issue_viewer_token>("issueViewerToken", by::inbox, of_channels()),
+  row_for<wire::clear_live>("clearLive", by::room, of_channels()),
+  row_for<wire::app_settings>("putSettings", by::contents, of_settings()),
+  row_for<wire::ask_settings>("settings", by::contents, of_settings()),
+  row_for<wire::put_app_words>("putAppWords", by::contents, of_settings()),
+  row_for<wire::ask_app_words>("appWords", by::contents, of_settings(true)),
 }};
 
 constexpr bool in_order(const decltype(request_table)& table) {

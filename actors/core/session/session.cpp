@@ -15,6 +15,7 @@
 #include "schema/limits/growing.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/policy.hpp"
+#include "schema/limits/watchers.hpp"
 
 #include <algorithm>
 #include <array>
@@ -42,7 +43,31 @@ bool is_counted_for_tenant(const wire::client_body& x) {
   return !logs_in(x) && !wire::is_any<wire::ack, wire::resolve>(x);
 }
 
+consteval const feature_row* feature_named(std::string_view name) {
+  return &*std::ranges::find(features, name, &feature_row::name);
+}
+
+std::vector<std::string_view> features_of(const session_commons& node) {
+  std::vector<std::string_view> result;
+  result.reserve(features.size());
+  auto format = node.agreed_format.load();
+  for (auto& x : features) {
+    auto is_off = (&x == feature_named(wire::feature_search) && !node.has_search())
+                  || (&x == feature_named(wire::feature_sealing) && !node.sealing)
+                  || (&x == feature_named(wire::feature_notices) && !node.notices);
+    if (!is_off && x.format <= format)
+      result.push_back(x.name);
+  }
+  return result;
+}
+
 const origin anonymous_caller{};
+
+bool is_pending_change(const frame& answer) {
+  auto decoded = wire::decode_server(answer);
+  auto change = decoded ? std::get_if<wire::change>(&decoded->body) : nullptr;
+  return change != nullptr && change->pending;
+}
 
 } // namespace
 
@@ -157,7 +182,17 @@ void session::take(request&& x) {
     return refuse(x.number, code);
   if (who_->is_trusted() && !log_read(x.body))
     return refuse(x.number, ec::overloaded);
+  if (auto watch = std::get_if<wire::unwatch>(&x.body)) {
+    if (watches_)
+      watches_->end(watch->conversation);
+    return answer(x.number, wire::done{});
+  }
   route(std::move(x));
+}
+
+void session::end_watches() {
+  if (watches_)
+    watches_->end_all();
 }
 
 void session::report_traffic() {
@@ -175,15 +210,6 @@ void session::welcome(uint64_t number) {
   addresses_told_ = host_.client_addresses_changed();
   auto addresses = host_.other_client_addresses(user_);
   auto home = host_.home_of(user_);
-  std::vector<std::string_view> known;
-  auto is_off = [this](const feature_row& x) {
-    return (x.name == wire::feature_search && !node_.search)
-           || (x.name == wire::feature_sealing && !node_.sealing)
-           || (x.name == wire::feature_notices && !node_.notices) || x.format > node_.agreed_format;
-  };
-  for (auto& x : features)
-    if (!is_off(x))
-      known.push_back(x.name);
   auto deployment = node_.deployment.load();
   auto incarnation = node_.incarnation.load()->id_bytes();
   answer(number, wire::welcome{wire::protocol_version,
@@ -195,7 +221,7 @@ void session::welcome(uint64_t number) {
                                limits::ping_after.count(),
                                {addresses.begin(), addresses.end()},
                                home,
-                               known,
+                               features_of(node_),
                                deployment ? *deployment : std::string_view{},
                                incarnation});
 }
@@ -207,8 +233,7 @@ complaint session::check(const request& x) const {
       wrong != ec::none)
     return wrong;
   if (std::holds_alternative<wire::register_account>(x.body) && !node_.registrations)
-    return forbidden("registration is turned off",
-                     "the app's backend or an operator must create the account");
+    return registration_is_closed();
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return {ec::malformed, "a request needs an id other than 0"};
   if (!wire::is_any<wire::register_account, wire::set_profile>(x.body))
@@ -219,8 +244,8 @@ complaint session::check(const request& x) const {
 
 complaint session::check_wide(const wire::client_body& x) const {
   if (auto search = std::get_if<wire::search_all>(&x);
-      search && !search->text.empty() && !node_.search)
-    return {ec::unsupported, "a search for words needs --search"};
+      search && !search->text.empty() && !node_.has_search())
+    return {ec::unsupported, std::string{search_is_off}};
   return wide_.size() < limits::wide_requests_open ? ec::none : ec::no_credit;
 }
 
@@ -301,6 +326,7 @@ void session::route(request&& x) {
     bind_to_certificate(x);
   if (logs_in(x.body) && !std::holds_alternative<wire::act_for>(x.body)) {
     report_traffic();
+    end_watches();
     who_ = std::make_shared<const origin>(origin{.session = who_->session,
                                                  .address = std::string{attempts_.address()},
                                                  .tenant = tenant_named_in(x.body)});
@@ -331,8 +357,18 @@ void session::route(request&& x) {
   if (spans_rooms)
     if (auto wrong = check_wide(x.body); wrong != ec::none)
       return refuse(x.number, wrong.code, wrong.text);
+  auto watch = std::get_if<wire::watch>(&x.body);
+  if (watch != nullptr && watches_ && !watches_->has_place_for(watch->conversation))
+    return refuse(x.number, ec::too_many,
+                  "a connection can watch at most " + std::to_string(limits::watched_rooms)
+                    + " rooms");
   if (!std::holds_alternative<wire::ack>(x.body) && !credit_.take(x, shard, heard_at_, ticket))
     return refuse(x.number, ec::no_credit);
+  if (watch != nullptr) {
+    if (!watches_)
+      watches_ = std::make_unique<session_watches>(host_, who_, to_rooms_);
+    watches_->begin(watch->conversation, x.number);
+  }
   if (row_of(x.body).paged)
     pages_.expect(who_, x);
   if (spans_rooms)
@@ -367,19 +403,19 @@ bool session::sheds(uint64_t number, admission_control::ticket x) {
 
 /// Consecutive requests for one room or inbox travel together.
 void session::post(const request_route::decider& to, request&& x) {
-  auto add = [this, &x](auto& mails, auto id) {
+  auto add = [this, &x](auto& mails, auto id, const origin_ptr& from) {
     if (mails.empty() || mails.back().to != id
         || !std::holds_alternative<requests>(mails.back().what))
-      mails.push_back({id, requests{who_, {}, heard_at_}});
+      mails.push_back({id, requests{from, {}, heard_at_}});
     auto& items = std::get<requests>(mails.back().what).items;
     if (items.size() == 1)
       items.reserve(limits::usual_burst);
     items.push_back(std::move(x));
   };
   if (auto room = std::get_if<conversation_id>(&to))
-    add(to_rooms_, *room);
+    add(to_rooms_, *room, watches_ ? watches_->origin_for(*room) : who_);
   else
-    add(to_inboxes_, std::get<user_id>(to));
+    add(to_inboxes_, std::get<user_id>(to), who_);
 }
 
 void session::send_out() {
@@ -442,13 +478,19 @@ void session::deliver(parcel& x) {
 }
 
 void session::write(parcel& x) {
-  if (x.misses != 0 && !who_->is_trusted())
+  if (x.watched && watches_)
+    watches_->take(x.watched);
+  if (x.misses != 0 && !who_->is_trusted() && who_->kind != caller_kind::viewer)
     node_.name_misses.add(who_->user, x.misses, host_.now());
   if (x.rights_changed)
     change_rights(x.denied);
   time now{};
   for (auto& item : x.frames) {
     auto is_answer = item.request != 0;
+    if (watches_ && session_watches::is_own(item.request)) {
+      watches_->take(item);
+      continue;
+    }
     if (is_answer && (!pages_.empty() || wide_.size() != 0) && holds_back(item))
       continue;
     if (is_answer && !attempts_.empty() && waits_for_audit(item))
@@ -472,8 +514,12 @@ void session::write(parcel& x) {
     if (is_answer && host_.traces())
       host_.trace_answer(item.request, outcome_of(item.bytes));
     host_.write(item.bytes.bytes());
+    if (is_answer && watches_)
+      watches_->take(item);
   }
   host_.flush();
+  if (watches_)
+    send_out();
   if (x.login && !x.login->quiet
       && phase_ == phase::greeted) // It had been given up; the next login must come behind.
     detach(x.login->user);
@@ -484,7 +530,7 @@ bool session::waits_for_audit(const outgoing& answer) {
   if (!who_->is_service() || !attempts_.is_data_request(answer.request)
       || outcome_of(answer.bytes) != ec::none)
     return false;
-  note(answer.request, ec::none);
+  note(answer.request, ec::none, is_pending_change(answer.bytes));
   return host_.holds_for_audit(answer);
 }
 
@@ -510,11 +556,14 @@ void session::change_rights(right_set denied) {
   auto changed = *who_;
   changed.denied = denied;
   earlier_who_ = std::exchange(who_, std::make_shared<const origin>(std::move(changed)));
+  if (watches_)
+    watches_->renew(unsure{UINT64_MAX, {}});
 }
 
 /// Over HTTP one connection serves many users: nothing of the last one may stay.
 void session::become(origin_ptr who) {
   report_traffic();
+  end_watches();
   who_ = std::move(who);
   expires_at_ = who_->lasts.count() == 0 ? never : host_.now() + who_->lasts;
   phase_ = phase::logged_in;
@@ -574,6 +623,8 @@ void session::refuse(const std::vector<uint64_t>& lost) {
     stop_awaiting(number);
     pages_.forget(number);
     wide_.forget(number);
+    if (watches_)
+      watches_->forget(number);
     if (!enter_unconfirmed(number))
       refuse(number, ec::retry);
   }
@@ -583,11 +634,13 @@ void session::refuse(const std::vector<uint64_t>& lost) {
   }
 }
 
-void session::note(uint64_t number, ec outcome) {
+void session::note(uint64_t number, ec outcome, bool is_pending) {
   if (outcome == ec::overloaded)
     had_to_wait_at_ = heard_at_; // It is not the client who is late with a login.
-  if (auto line = attempts_.take_outcome(number, outcome, heard_at_))
+  if (auto line = attempts_.take_outcome(number, outcome, heard_at_)) {
+    line->is_pending = is_pending;
     host_.audit(*line);
+  }
 }
 
 /// Whether the client is too slow to be shown this; then it is counted.

@@ -8,6 +8,7 @@
 #include "actors/core/session/request_credit.hpp"
 #include "actors/core/session/request_route.hpp"
 #include "actors/core/session/session_host.hpp"
+#include "actors/core/session/session_watches.hpp"
 #include "actors/core/session/unfinished_messages.hpp"
 #include "actors/core/session/wide_requests.hpp"
 #include "schema/command.hpp"
@@ -109,6 +110,7 @@ private:
   static void replace_body(request& x, const wire::client_body& body);
   void bind_to_certificate(request& x) const;
   void route(request&& x);
+  void end_watches();
   bool sheds(uint64_t number, admission_control::ticket x);
   void post(const request_route::decider& to, request&& x);
   void send_out();
@@ -122,6 +124,7 @@ private:
   void stop_awaiting(uint64_t number);
   complaint name_by_jwt(request& x, std::string_view secret) const;
   std::string tenant_named_in(const wire::client_body& x) const;
+  bool ask_inbox_for_room(request& x, std::string_view secret);
   void answer_resolve(const request& x, std::string_view secret);
 
   // Output.
@@ -132,7 +135,7 @@ private:
   void refuse(uint64_t number, ec code, std::string_view text = {});
   void refuse(const std::vector<uint64_t>& lost);
   void note_refusal(uint64_t number, ec code);
-  void note(uint64_t number, ec outcome);
+  void note(uint64_t number, ec outcome, bool is_pending = false);
   void enter(origin_ptr who);
   void become(origin_ptr who);
   void change_rights(right_set denied);
@@ -164,7 +167,8 @@ private:
   unfinished_messages unfinished_;
   pages_with_people pages_;
   wide_requests wide_;
-  std::vector<room_mail> to_rooms_; ///< Of this step.
+  std::unique_ptr<session_watches> watches_; ///< Null until the first `watch`.
+  std::vector<room_mail> to_rooms_;          ///< Of this step.
   std::vector<inbox_mail> to_inboxes_;
   std::unique_ptr<inbox_mail> held_login_; ///< Until it is its turn.
   std::vector<request> awaiting_;          ///< They need the id secret, and have taken credit.

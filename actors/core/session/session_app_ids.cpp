@@ -1,13 +1,14 @@
 #include "actors/core/session/session.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/codec.hpp"
+#include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/tenants.hpp"
 
 #include <algorithm>
 
 // How a session turns an app's ids into names before it routes a request. That needs the id secret,
-// which the inbox of nobody in shard 0 has. The first request that needs it on a node waits for it.
+// which the keeper of shard 0 has. The first request that needs it on a node waits for it.
 
 namespace parley::core {
 
@@ -57,6 +58,8 @@ bool session::take_app_ids(request& x) {
   }
   std::string_view secret = known ? *known : std::string_view{};
   if (std::holds_alternative<wire::resolve>(x.body)) {
+    if (!who_->is_service())
+      return ask_inbox_for_room(x, secret);
     answer_resolve(x, secret);
     return false;
   }
@@ -102,6 +105,17 @@ std::string session::tenant_named_in(const wire::client_body& x) const {
   if (login == nullptr || login->jwt.empty())
     return std::string{login != nullptr ? login->tenant : ""};
   return node_.tenant_of_jwt ? node_.tenant_of_jwt(login->jwt) : "";
+}
+
+/// A room's id can be enough to join it, so the inbox decides whether this user may learn it.
+bool session::ask_inbox_for_room(request& x, std::string_view secret) {
+  if (auto code = node_.refusal_for(record::format_with_app_settings); code != ec::none) {
+    refuse(x.number, code);
+    return false;
+  }
+  auto key = std::get<wire::resolve>(x.body).text.substr(room_key_mark.size());
+  replace_body(x, wire::resolve{in_hex(room_of_key(secret, key, who_->tenant))});
+  return true;
 }
 
 void session::answer_resolve(const request& x, std::string_view secret) {

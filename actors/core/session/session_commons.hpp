@@ -69,6 +69,13 @@ struct session_commons {
   /// The version of the room types and profiles of rights that this node knows.
   std::atomic<uint64_t> rights_version{0};
 
+  /// The app's settings turn search on, whatever the option `search` says.
+  std::atomic<bool> app_has_search{false};
+
+  bool has_search() const noexcept {
+    return search || app_has_search.load(std::memory_order_relaxed);
+  }
+
   admission_control admission;
 
   core::trusted_logins trusted_logins;

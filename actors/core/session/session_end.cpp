@@ -38,6 +38,8 @@ void session::step(tick) {
     have_login_checked();
   if (host_.unread() <= limits::live_queue_bytes)
     tell_dropped();
+  if (watches_)
+    watches_->tick();
   if (phase_ == phase::logged_in && addresses_told_ != host_.client_addresses_changed())
     welcome(0);
   refuse(credit_.before(now - limits::answer_within)); // What a crashed actor took with it.
@@ -66,6 +68,8 @@ void session::step(const unsure& x) {
   if (phase_ == phase::closing)
     return;
   refuse(credit_.of(x));
+  if (watches_)
+    watches_->renew(x);
   if (phase_ == phase::logged_in && !who_->quiet && x.concerns(shard_of(who_->user)))
     to_inboxes_.push_back({who_->user, pulse{who_}});
   send_out();
@@ -126,6 +130,7 @@ void session::give_everything_back() {
   who_->end.leave();
   if (earlier_who_)
     earlier_who_->end.leave();
+  end_watches();
   leave_logins();
   credit_.give_all_back();
   if (!unfinished_.empty()) {

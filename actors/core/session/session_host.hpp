@@ -11,6 +11,9 @@
 
 namespace parley::core {
 
+/// How a session watches a room. A member gets no records that way.
+enum class watch_mode : uint8_t { none, asking, member, stream };
+
 /// What a session needs of its connection and its node. An actor carries it out, or a simulation.
 class session_host {
 public:
@@ -43,6 +46,9 @@ public:
   virtual bool has_leader(shard_id) const {
     return true;
   }
+
+  /// Unless the mode is `none`, the session gets the room's watch_news as parcels.
+  virtual void set_watch(conversation_id, watch_mode) {}
 
   // Logins by token of this thread, a few at a time (turnstile.hpp).
   virtual bool enter_logins(shard_id of) = 0;

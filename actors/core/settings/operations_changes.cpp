@@ -35,7 +35,7 @@ ec add_operator(const operator_key& x, operations& to, time_us now, facts& shown
       ec::too_many, "a cluster has at most " + std::to_string(limits::operators) + " operators",
       shown);
   auto key = make_token();
-  to.operators.push_back({*name, x.role, hash_token(key), now});
+  to.operators.push_back({*name, x.role, hash_token(key), now, x.expires});
   shown = {{"name", *name}, {"role", word_for(x.role)}, {"key", to_hex(key)}};
   return ec::none;
 }
@@ -45,6 +45,14 @@ ec remove_operator(const operator_key& x, operations& from, facts& shown) {
   if (std::erase_if(from.operators, [&name](auto& y) { return y.name == name; }) == 0)
     return refuse_operation(ec::no_request, "there is no operator of that name", shown);
   shown = {{"removed", name}};
+  return ec::none;
+}
+
+ec note_use_of(const operator_key& x, operations& in, time_us now) {
+  auto known = std::ranges::find(in.operators, x.name, &operator_key::name);
+  if (known == in.operators.end() || day_of(known->last_used) >= day_of(now))
+    return ec::unchanged;
+  known->last_used = now;
   return ec::none;
 }
 
@@ -101,6 +109,8 @@ ec apply(const change_operations& x, operations& to, time_us now, facts& shown) 
       return add_operator(x.key, to, now, shown);
     case verb::remove_operator:
       return remove_operator(x.key, to, shown);
+    case verb::note_use:
+      return note_use_of(x.key, to, now);
     case verb::schedule:
       return set_schedule(x.plan, to, shown);
     case verb::note_backup:
@@ -117,6 +127,10 @@ ec apply(const change_operations& x, operations& to, time_us now, facts& shown) 
       return ec::none;
     case verb::note_review:
       to.unreviewed.clear();
+      to.unrepeated.clear();
+      return ec::none;
+    case verb::note_revocation:
+      std::ranges::move(std::exchange(to.unreviewed, {}), std::back_inserter(to.unrepeated));
       return ec::none;
     case verb::request_review:
       if (std::ranges::count(to.unreviewed, x.to_review) == 0)
@@ -132,8 +146,12 @@ ec apply(const change_operations& x, operations& to, time_us now, facts& shown) 
 facts describe_operators(const operations& x) {
   facts all;
   for (auto& key : x.operators)
-    all.push_back(
-      {"name", key.name, {{"role", word_for(key.role)}, {"created", fact::moment{key.created}}}});
+    all.push_back({"name",
+                   key.name,
+                   {{"role", word_for(key.role)},
+                    {"created", fact::moment{key.created}},
+                    {"last-used", fact::moment{key.last_used}},
+                    {"expires", fact::moment{key.expires}}}});
   return {{"operators", fact::list{x.operators.size()}, std::move(all)}};
 }
 

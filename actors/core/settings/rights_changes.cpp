@@ -1,6 +1,7 @@
 #include "actors/core/settings/rights_changes.hpp"
 
 #include "schema/limits/policy.hpp"
+#include "schema/room_presets.hpp"
 
 namespace parley::core {
 
@@ -24,21 +25,10 @@ ec erase_named(std::string_view name, std::vector<T>& all) {
                                                                                 : ec::no_request;
 }
 
-uint8_t rank_of(const wire::typed_role& x) {
-  auto built_in = static_cast<size_t>(std::ranges::find(role_names, x.name) - role_names.begin());
-  if (built_in < role_names.size())
-    return role_ranks[built_in];
-  return x.rank != 0 ? static_cast<uint8_t>(x.rank) : usual_app_rank;
-}
-
 } // namespace
 
 ec apply(const wire::room_type& x, rights_settings& to) {
-  room_type made{
-    std::string{x.type}, {}, x.hide_member_events, x.threads_apart, x.push_every_message};
-  for (auto& role : x.roles)
-    made.roles.push_back({std::string{role.name}, rank_of(role), set_named(permissions, role.can)});
-  return put_named(std::move(made), to.room_types, limits::room_types);
+  return put_named(declared_type(x), to.room_types, limits::room_types);
 }
 
 ec apply(const wire::delete_room_type& x, rights_settings& to) {
@@ -58,8 +48,12 @@ ec apply(const wire::delete_profile& x, rights_settings& to) {
 wire::rights shown(const rights_settings& x) {
   wire::rights result;
   for (auto& type : x.room_types) {
-    result.room_types.push_back(
-      {type.name, {}, type.hide_member_events, type.threads_apart, type.push_every_message});
+    result.room_types.push_back({type.name,
+                                 {},
+                                 type.hide_member_events,
+                                 type.threads_apart,
+                                 type.push_every_message,
+                                 type.watcher_role});
     for (auto& role : type.roles)
       result.room_types.back().roles.push_back(
         {role.name, names_in(permissions, role.can), role.rank});

@@ -58,6 +58,10 @@ ec settings_row::change_rights(const std::function<ec(rights_settings&)>& apply,
   return revise(change, apply_and_count).code;
 }
 
+ec settings_row::change_app(const std::function<ec(cluster_settings&)>& apply, effect& change) {
+  return revise(change, [&apply](cluster_settings& next, facts&) { return apply(next); }).code;
+}
+
 outcome settings_row::show(const show_webhooks& x) const {
   outcome result;
   for (auto& hook : current_ ? current_->webhooks : std::vector<webhook>{})

@@ -35,8 +35,9 @@ public:
   outcome decide(const change_webhook& x, time_us now, effect& change);
   outcome decide(const change_push& x, time_us now, effect& change);
   outcome decide(const change_operations& x, time_us now, effect& change);
-  /// The same for a backend's change of room types or profiles of rights.
+  /// The same for a backend's change of room types, profiles of rights or the app's settings.
   ec change_rights(const std::function<ec(rights_settings&)>& apply, effect& change);
+  ec change_app(const std::function<ec(cluster_settings&)>& apply, effect& change);
 
   outcome show(const show_webhooks& x) const;
   outcome show(const show_push& x) const;

@@ -63,7 +63,6 @@ void outbox_relay::on(outbox_added&& x) {
   auto [at, added] = rows_.try_emplace(key);
   auto& mine = at->second;
   if (added) {
-    wiping_ += x.row.wiped.size();
     for (auto& member : x.row.members)
       mine.missing.insert(member.user);
     if (x.row.keeper)
@@ -84,6 +83,7 @@ void outbox_relay::on(outbox_added&& x) {
     mine.missing.insert(x.row.holders.begin(), x.row.holders.end());
     if (x.row.wiped.empty() && x.row.holders.empty())
       mine.missing.insert(x.row.wipe.users.begin(), x.row.wipe.users.end());
+    wiping_ += x.row.wiped.empty() ? 0 : mine.missing.size();
     mine.row = std::move(x.row);
   }
   mine.room_waits = mine.room_waits || x.room_waits;
@@ -113,6 +113,8 @@ void outbox_relay::on(const outbox_confirmed& x) {
   auto& row = at->second;
   if (row.missing.erase(x.user) == 0)
     return;
+  if (!row.row.wiped.empty() && --wiping_ < limits::wipes_per_relay / 2)
+    read_wipes(); // A conversation that cannot confirm holds up no others.
   if (row.row.note.after)
     note_fan_out_progress(row);
   if (!row.missing.empty() || row.row.note.fan_out)
@@ -122,7 +124,6 @@ void outbox_relay::on(const outbox_confirmed& x) {
   answer(row, row.pending);
   if (row.room_waits)
     out_->rooms.push_back({x.conversation, outbox_delivered{x.version}});
-  wiping_ -= row.row.wiped.size();
   finish(at->first);
   read_wipes();
   for (at = rows_.lower_bound({x.conversation, x.version});
@@ -219,7 +220,7 @@ void outbox_relay::deliver(delivery& x) {
       out_->inboxes.push_back({user, invitation_news{x.row.version, x.row.invitation}});
   deliver_push_rows(x);
   if (!x.row.ordered.empty())
-    deliver_tenant_order(x);
+    deliver_job_order(x);
   if (!x.row.wipe.by.empty())
     order_wipe(x);
   repeat_later(x);
@@ -227,17 +228,17 @@ void outbox_relay::deliver(delivery& x) {
 
 /// A waking room may have added a row again that is no longer on disk. Its change of a list must
 /// not come behind the order to forget the conversation.
-void outbox_relay::deliver_tenant_order(const delivery& x) {
+void outbox_relay::deliver_job_order(const delivery& x) {
   auto changes_lists = [](const auto& y) { return !y.second.row.members.empty(); };
-  using enum record::tenant_order::verb;
+  using enum record::job_order::verb;
   auto what = x.row.order.what;
   if ((what == forget_conversation || what == forget_chat)
       && std::any_of(rows_.lower_bound({x.row.conversation, 0}),
                      rows_.upper_bound({x.row.conversation, UINT64_MAX}), changes_lists))
     return;
   for (auto to : x.missing) {
-    tenant_news news{{x.row.conversation, x.row.version, to}, x.row.order};
-    if (what == end_conversation || what == delete_conversation)
+    job_news news{{x.row.conversation, x.row.version, to}, x.row.order};
+    if (what == end_conversation || what == delete_conversation || what == erase_conversation)
       out_->rooms.push_back({same_bits<conversation_id>(to), std::move(news)});
     else
       out_->inboxes.push_back({to, std::move(news)});

@@ -81,7 +81,7 @@ private:
   void on(const tick& x);
   void take_up(const rows& found);
   void deliver(delivery& x);
-  void deliver_tenant_order(const delivery& x);
+  void deliver_job_order(const delivery& x);
   void deliver_push_rows(const delivery& x);
   bool waits_for_earlier(const record::outbox& x, user_id guest) const;
   bool may_be_copied(const record::outbox& x) const;
@@ -119,7 +119,7 @@ private:
   std::map<uint64_t, std::function<void(const rows&)>> loads_;
   uint64_t tokens_ = 0;
   std::chrono::microseconds erase_at_ = never;
-  size_t wiping_ = 0;             ///< Conversations that the rows in memory order to wipe.
+  size_t wiping_ = 0; ///< Conversations that have an order to wipe, and not confirmed it.
   std::optional<key> wipes_from_; ///< The first order to wipe that stays on the disk.
   bool reading_wipes_ = false;
   std::chrono::microseconds read_wipes_at_ = never; ///< After a read has failed.

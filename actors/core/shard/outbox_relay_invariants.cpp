@@ -17,7 +17,7 @@ void outbox_relay::check_invariants() const {
     auto follows_another_row = std::exchange(previous, key.first) == key.first;
     PARLEY_ASSERT(x.repeat_at != never || x.next_page_at != never || x.reading
                   || follows_another_row); // No row is forgotten.
-    wiping += x.row.wiped.size();
+    wiping += x.row.wiped.empty() ? 0 : x.missing.size();
   }
   PARLEY_ASSERT(wiping == wiping_);
   for (auto& key : fan_outs_)

@@ -1,5 +1,6 @@
 #include "actors/core/shard/retention_sweep.hpp"
 
+#include "actors/core/timeline/catalog_page.hpp"
 #include "actors/core/timeline/room_order.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/rooms.hpp"
@@ -20,7 +21,8 @@ void retention_sweep::tick(moment now, actions& out) {
 
 std::vector<conversation_id> retention_sweep::answered(const rows& found,
                                                        const retention_rules& general,
-                                                       bool upgrading, moment now, actions& out) {
+                                                       uint16_t format, moment now, actions& out) {
+  auto upgrading = format < record::format_with_safety;
   if (!pager_.awaits(found))
     return {};
   if (stage_ == stage::ends)
@@ -31,6 +33,7 @@ std::vector<conversation_id> retention_sweep::answered(const rows& found,
   if (stage_ == stage::named_rows)
     return look_at(page, general, upgrading, now, out);
   if (pager_.is_at_start()) {
+    lacks_catalog_ = catalog_version(page) < catalog::version_in(format);
     begin_round(!page.empty(), general, now);
     tick(now, out);
     return {};
@@ -43,7 +46,6 @@ std::vector<conversation_id> retention_sweep::answered(const rows& found,
 }
 
 void retention_sweep::begin_round(bool has_catalog, const retention_rules& general, moment now) {
-  lacks_catalog_ = !has_catalog;
   reads_catalog_ =
     has_catalog && general.seconds == 0 && general.messages == 0 && general.dissolved == 0;
   pager_.continue_with(reads_catalog_ ? catalog::due_entries(shard_, now.earliest())

@@ -32,9 +32,9 @@ public:
   void tick(moment now, actions& out);
 
   /// Those of a page that are to be woken. `general`: what the deployment keeps.
-  /// `upgrading`: backfills have to wait.
+  /// `format`: the one that all nodes have agreed on.
   std::vector<conversation_id> answered(const rows& found, const retention_rules& general,
-                                        bool upgrading, moment now, actions& out);
+                                        uint16_t format, moment now, actions& out);
 
   /// Returns true once for each round that has found the catalog incomplete.
   bool take_catalog_request() noexcept {

@@ -2,8 +2,12 @@
 
 #include "actors/core/mail/batches.hpp"
 #include "actors/core/shard/contact_sweep.hpp"
+#include "actors/core/shard/expiry_sweep.hpp"
+#include "actors/core/shard/keeper_mail.hpp"
+#include "actors/core/shard/profile_changes.hpp"
 #include "actors/core/shard/residents.hpp"
 #include "actors/core/shard/retention_sweep.hpp"
+#include "actors/core/shard/search_sweep.hpp"
 #include "actors/core/shard/shard_route.hpp"
 #include "actors/core/shard/subscriptions.hpp"
 #include "actors/core/shard/timer_watch.hpp"
@@ -27,10 +31,10 @@ namespace parley::core {
 ///   another node --> mail is sent on to it
 ///   this node    --> rooms, inboxes and the outbox relay live here, in its epoch
 ///
-/// `Host` carries it out: an actor, or a simulation. It has the types `room`, `inbox` and `relay`,
-/// which are handles, and
+/// `Host` carries it out: an actor, or a simulation. It has the types `room`, `inbox`, `keeper`
+/// and `relay`, which are handles, and
 ///
-///   wake(id, life)         begins a room or inbox, and gives its handle
+///   wake(id, life)         begins a room, inbox or keeper, and gives its handle
 ///   begin_relay(life)      likewise
 ///   send(handle, event)    hands over, in order
 ///   retire(handle)         it has nothing to do and ends
@@ -46,9 +50,11 @@ class shard {
 public:
   using rooms = residents<conversation_id, typename Host::room, room_event>;
   using inboxes = residents<user_id, typename Host::inbox, inbox_event>;
+  using keepers = residents<keeper_id, typename Host::keeper, inbox_event>;
 
   shard(shard_id id, node_id self, Host& host)
-      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id), usage_(id), timers_(id) {
+      : id_(id), host_(host), route_(self), sweep_(id), contacts_(id), usage_(id), expiries_(id),
+        search_(id), timers_(id) {
     // nop
   }
 
@@ -66,12 +72,18 @@ public:
       sweep_.lead(host_.now());
       contacts_.lead(host_.now());
       usage_.lead(host_.now());
+      expiries_.lead(host_.now());
       timers_.lead(host_.now());
     }
     if (change.unsure)
       resync_all();
     if (change.known)
       forward_what_waited();
+  }
+
+  /// The rooms are to index their earlier messages up to this level.
+  void follow_search(record::search_level level) {
+    search_.follow(route_.leading() ? level : record::search_level::none, host_.now());
   }
 
   /// The link to another node is new.
@@ -125,6 +137,13 @@ public:
     if (goes_elsewhere(x))
       return;
     for (auto& mail : x.items) {
+      if (is_for_keeper(mail.to, mail.what)) [[unlikely]] {
+        if (auto change = std::get_if<profile_change>(&mail.what))
+          profiles_.add(change->user, host_.now().steady, inboxes_.size());
+        else
+          give(same_bits<keeper_id>(mail.to), std::move(mail.what));
+        continue;
+      }
       auto gone = std::holds_alternative<detach>(mail.what)
                   || std::holds_alternative<head>(mail.what)
                   || std::holds_alternative<notes_found>(mail.what)
@@ -194,7 +213,7 @@ public:
     hand_over();
   }
 
-  void take(const rows& x, const retention_rules& general, bool upgrading) {
+  void take(const rows& x, const retention_rules& general, uint16_t format) {
     if (timer_watch::asked(x.token)) {
       for (auto& owner : timers_.answered(x, host_.now()))
         std::visit([this](auto id) { this->wake_if_asleep(id); }, owner);
@@ -202,7 +221,20 @@ public:
     }
     if (x.token == usage_sweep::token) {
       if (usage_sweep::has_found(x) && route_.leading())
-        give(nobody_in(id_), tenant_news{{}, {record::tenant_order::verb::fold_usage}});
+        give(own_keeper(), job_news{{}, {record::job_order::verb::fold_usage}});
+      return;
+    }
+    if (x.token == expiry_sweep::token) {
+      auto before = host_.now().earliest() - std::chrono::microseconds{general.audit}.count();
+      if (expiries_.take(x, before))
+        give(
+          own_keeper(),
+          job_news{{}, {record::job_order::verb::expire_audit, {}, static_cast<uint64_t>(before)}});
+      return;
+    }
+    if (x.token == search_sweep::token) {
+      for (auto id : search_.answered(x, host_.now()))
+        give(id, tick{});
       return;
     }
     if (contact_sweep::asked(x.token)) {
@@ -213,11 +245,11 @@ public:
     actions out;
     std::vector<conversation_id> found;
     if (retention_sweep::asked(x.token))
-      found = sweep_.answered(x, general, upgrading, host_.now(), out);
+      found = sweep_.answered(x, general, format, host_.now(), out);
     else
       subscriptions_.answered(x, out);
     if (sweep_.take_catalog_request())
-      give(nobody_in(id_), tenant_news{{}, {record::tenant_order::verb::build_catalog}});
+      give(own_keeper(), job_news{{}, {record::job_order::verb::build_catalog}});
     for (auto id : found)
       wake_if_asleep(id);
     host_.carry(std::move(out));
@@ -232,6 +264,8 @@ public:
       rooms_.find(*id)->failed = true;
     else if (auto user = inboxes_.find_if(same))
       inboxes_.find(*user)->failed = true;
+    else if (auto keeper = keepers_.find_if(same))
+      keepers_.find(*keeper)->failed = true;
   }
 
   /// A room or inbox has nothing to do, and has handled so many events. It is let go if that is all
@@ -245,7 +279,11 @@ public:
     done(inboxes_, id, handled, failed, timer);
   }
 
-  enum class kind : uint8_t { none, room, inbox };
+  void done(keeper_id id, uint64_t handled, bool failed, time_us timer = 0) {
+    done(keepers_, id, handled, failed, timer);
+  }
+
+  enum class kind : uint8_t { none, room, inbox, keeper };
 
   /// The one whose handle this is has crashed. What it was.
   template <class Is>
@@ -259,6 +297,10 @@ public:
       fence_off(*inboxes_.find(*user));
       return kind::inbox;
     }
+    if (auto keeper = keepers_.find_if(same)) {
+      fence_off(*keepers_.find(*keeper));
+      return kind::keeper;
+    }
     return kind::none;
   }
 
@@ -269,6 +311,8 @@ public:
       restart(rooms_, *id);
     else if (auto user = inboxes_.find_if(same))
       restart(inboxes_, *user);
+    else if (auto keeper = keepers_.find_if(same))
+      restart(keepers_, *keeper);
   }
 
   // -- time -------------------------------------------------------------------------------
@@ -281,30 +325,47 @@ public:
     inboxes_.arm(id, at);
   }
 
+  void arm(keeper_id id, std::chrono::microseconds at) {
+    keepers_.arm(id, at);
+  }
+
   void step(tick x) {
     auto now = host_.now();
     if (x.skipped && route_.leading()) {
       timers_.expect(0, now);
+      expiries_.look_now(now);
       rooms_.for_each([this, &x](conversation_id id, const auto&) { give(id, x); });
       tell_inboxes(x);
+      keepers_.for_each([this, &x](keeper_id id, const auto&) { give(id, x); });
       host_.send(relay_, relay_event{x});
     }
     if (now.steady >= drop_at_)
       drop_what_waited();
+    if (now.steady >= profiles_.next_deadline())
+      tell_inboxes(profiles_.take());
     if (now.steady >= next_sweep()) {
       actions out;
       sweep_.tick(now, out);
       contacts_.tick(now, out);
       usage_.tick(now, out);
+      expiries_.tick(now, out);
+      search_.tick(now, out);
       timers_.tick(now, out);
       host_.carry(std::move(out));
     }
     fire_timers(rooms_, now.steady);
     fire_timers(inboxes_, now.steady);
+    fire_timers(keepers_, now.steady);
   }
 
   std::chrono::microseconds next_deadline() const {
-    return std::min({rooms_.next_timer(), inboxes_.next_timer(), drop_at_, next_sweep()});
+    return std::min({rooms_.next_timer(), inboxes_.next_timer(), keepers_.next_timer(), drop_at_,
+                     next_sweep(), profiles_.next_deadline()});
+  }
+
+  /// Returns true if mail that was forwarded may have changed next_deadline().
+  bool has_deadline_of_mail() const noexcept {
+    return !route_.leading() || profiles_.next_deadline() != never;
   }
 
   // -- being looked at ----------------------------------------------------------------------
@@ -313,12 +374,20 @@ public:
     return route_;
   }
 
+  time_us first_key_expiry() const noexcept {
+    return expiries_.first_key_expiry();
+  }
+
   const rooms& awake_rooms() const noexcept {
     return rooms_;
   }
 
   const inboxes& awake_inboxes() const noexcept {
     return inboxes_;
+  }
+
+  const keepers& awake_keepers() const noexcept {
+    return keepers_;
   }
 
   /// Nothing where this node does not lead.
@@ -341,7 +410,7 @@ private:
 
   std::chrono::microseconds next_sweep() const noexcept {
     return std::min({sweep_.next_deadline(), contacts_.next_deadline(), usage_.next_deadline(),
-                     timers_.next_deadline()});
+                     expiries_.next_deadline(), search_.next_deadline(), timers_.next_deadline()});
   }
 
   void end_residents() {
@@ -351,15 +420,20 @@ private:
     };
     rooms_.for_each(end);
     inboxes_.for_each(end);
+    keepers_.for_each(end);
     host_.kill(relay_);
     rooms_ = {};
     inboxes_ = {};
+    keepers_ = {};
     relay_ = nullptr;
     subscriptions_.clear();
     watchers_.clear();
+    profiles_ = {};
     sweep_.rest();
     contacts_.rest();
     usage_.rest();
+    expiries_.rest();
+    search_.follow(record::search_level::none, host_.now());
     timers_.rest();
   }
 
@@ -508,6 +582,15 @@ private:
          std::move(what));
   }
 
+  void give(keeper_id to, inbox_event&& what) {
+    auto wake_it = [&](auto& x) { wake(to, x, std::array<tick, 0>{}); };
+    give(keepers_, keepers_.find_or_wake(to, wake_it), std::move(what));
+  }
+
+  keeper_id own_keeper() const noexcept {
+    return same_bits<keeper_id>(nobody_in(id_));
+  }
+
   template <class Residents, class Event>
   void give(Residents& all, typename Residents::resident& to, Event&& what) {
     if (to.failed) {
@@ -592,6 +675,10 @@ private:
     timers_.expect(0, host_.now()); // It has handed over no timer, and may not be woken.
   }
 
+  void recover(keeper_id keeper) {
+    host_.send(relay_, relay_event{outbox_unsure{same_bits<user_id>(keeper)}});
+  }
+
   shard_id id_;
   Host& host_;
   shard_route route_;
@@ -599,12 +686,16 @@ private:
   std::chrono::microseconds drop_at_ = never;
   rooms rooms_;
   inboxes inboxes_;
+  keepers keepers_;
   typename Host::relay relay_;
   subscriptions subscriptions_;
   watchers watchers_;
+  profile_changes profiles_;
   retention_sweep sweep_;
   contact_sweep contacts_;
   usage_sweep usage_;
+  expiry_sweep expiries_;
+  search_sweep search_;
   timer_watch timers_;
 };
 

@@ -1,5 +1,6 @@
 #include "actors/core/shard/subscriptions.hpp"
 
+#include "actors/core/timeline/room_order.hpp"
 #include "schema/codec.hpp"
 
 #include <algorithm>
@@ -18,6 +19,13 @@ std::shared_ptr<const std::vector<user_id>> blocked_by(const record::member& x) 
   for (auto& block : x.blocks)
     result->push_back(block.user);
   return result;
+}
+
+void add_members_part(const record::member& member, const record::conversation& room, head& to) {
+  to.sort_time = sort_time_for(member, room, to.ordinal, to.time);
+  for (auto& x : member.thread_mentions)
+    if (x.root >= room.first)
+      to.thread_mentions.push_back(x.by);
 }
 
 notes_found sort_out(const resting_rooms& asked, const std::vector<row>& notes) {
@@ -136,8 +144,9 @@ void subscriptions::answered(const rows& found, actions& out) {
         answer.time = message.time;
       }
     auto knows = true;
+    std::optional<record::member> member;
     for (auto& row : *next++)
-      if (auto member = record::decode<record::member>(row.value.bytes())) {
+      if (member = record::decode<record::member>(row.value.bytes()); member) {
         knows = member->joined == x.joined && member->left == 0;
         answer.told = {x.user, member->shown, member->truly, member->discreet, blocked_by(*member)};
         answer.revisions = member->hides;
@@ -159,6 +168,8 @@ void subscriptions::answered(const rows& found, actions& out) {
         if (auto room = record::decode<record::conversation>(row.value.bytes())) {
           answer.revisions += room->revisions;
           answer.first = room->first;
+          if (member)
+            add_members_part(*member, *room, answer);
         }
     // Who was let out, and perhaps in again, hears of that first: the inbox asks
     // again then.

@@ -6,7 +6,7 @@
 namespace parley::core {
 
 /// Looks once in a period whether a shard has usage rows that are to be added up
-/// (core/inbox/nobody/usage_folder.hpp).
+/// (core/keeper/shard/usage_jobs.hpp).
 class usage_sweep {
 public:
   /// The token of its reads. It lies between those of the contact sweep and of the timers.

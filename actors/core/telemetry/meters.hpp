@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/telemetry/job_board.hpp"
 #include "actors/core/telemetry/tenant_traffic.hpp"
 #include "schema/error.hpp"
 
@@ -131,6 +132,7 @@ public:
   durations total(stage what) const noexcept;
 
   tenant_traffic tenants;
+  core::job_board jobs;
 
 private:
   using number = std::atomic<uint64_t>;

@@ -7,6 +7,13 @@
 
 namespace parley::core {
 
+/// Returns the version in the result of a read of catalog::complete(), or 0.
+inline uint64_t catalog_version(const std::vector<row>& mark) {
+  auto stored =
+    mark.empty() ? std::nullopt : record::decode<record::counter>(mark.front().value.bytes());
+  return stored ? stored->value : 0;
+}
+
 /// Reads one page of a shard's accounts or conversations that have a topic, in the order of their
 /// ids. It scans all of them while the catalog is incomplete, so the caller must filter the rows.
 class catalog_page {

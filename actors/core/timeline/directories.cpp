@@ -9,7 +9,7 @@
 namespace parley::core {
 
 std::string_view listed_text(const record::account& x) {
-  return x.profile.display_name;
+  return x.deactivated ? std::string_view{} : x.profile.display_name;
 }
 
 std::string_view listed_text(const record::conversation& x) {

@@ -145,7 +145,8 @@ void listed_rows::add_account(user_id id, std::string_view row) {
                       {"created", fact::moment{x->created}},
                       {"last-seen", fact::moment{x->last_seen}},
                       {"closed", x->closed != 0},
-                      {"app-id", app_id_of(*x)}}},
+                      {"app-id", app_id_of(*x)},
+                      {"deactivated", x->deactivated}}},
                     x->tenant);
   for (auto& key : x->keys)
     add_item({"key",
@@ -153,7 +154,8 @@ void listed_rows::add_account(user_id id, std::string_view row) {
               {{"service", x->name},
                {"scopes", scope::in_words(key.scopes)},
                {"created", fact::moment{key.created}},
-               {"last-used", fact::moment{key.last_used}}}},
+               {"last-used", fact::moment{key.last_used}},
+               {"expires", fact::moment{key.expires}}}},
              x->tenant);
 }
 

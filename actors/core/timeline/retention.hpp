@@ -1,15 +1,18 @@
 #pragma once
 
+#include "schema/limits/operators.hpp"
 #include "schema/limits/people.hpp"
 #include "schema/record.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 namespace parley::core {
 
 /// For how long a deployment keeps what its users leave behind.
 struct retention_rules : wire::retention {
   uint64_t dissolved = 0; ///< Seconds for which a dissolved room is kept; 0: for ever.
+  std::chrono::days audit{limits::audit_days}; ///< For which audit records are kept.
 };
 
 /// Whether a room was dissolved so long ago that it is to be deleted. Without a title it is.
@@ -18,7 +21,7 @@ inline bool is_to_delete(const record::conversation& x, uint64_t seconds, time_u
          && now - x.dissolved_at >= static_cast<time_us>(seconds) * 1'000'000;
 }
 
-/// Whether it is a room of format 9 that has not caught up (core/room/backfill.hpp).
+/// Whether it is a room of format 9 that has not caught up (core/room/jobs/backfills.hpp).
 inline bool needs_backfill(const record::conversation& x) noexcept {
   return x.kind != wire::conversation_kind::direct && !x.noted;
 }

@@ -27,10 +27,11 @@ user_id type_label(std::string_view tenant, std::string_view type) {
 void order_rows::load(conversation_id id, const record::conversation& x) {
   if (x.active == 0 || !has_labels(x))
     return;
+  auto time = x.indexed_time != 0 ? x.indexed_time : x.active;
   for (auto& tag : x.tags)
-    keys_.push_back(keys::active_room(tag_label(x.tenant, tag), x.active, id));
+    keys_.push_back(keys::active_room(tag_label(x.tenant, tag), time, id));
   if (!x.type.empty())
-    keys_.push_back(keys::active_room(type_label(x.tenant, x.type), x.active, id));
+    keys_.push_back(keys::active_room(type_label(x.tenant, x.type), time, id));
 }
 
 void order_rows::follow(conversation_id id, const record::conversation& x, effect& change) {

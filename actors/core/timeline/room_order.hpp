@@ -3,6 +3,7 @@
 #include "schema/record.hpp"
 #include "schema/rows/effect.hpp"
 
+#include <algorithm>
 #include <string_view>
 #include <vector>
 
@@ -16,6 +17,20 @@ user_id type_label(std::string_view tenant, std::string_view type);
 
 inline bool has_labels(const record::conversation& x) noexcept {
   return (!x.tags.empty() || !x.type.empty()) && !x.dissolved;
+}
+
+/// Returns the time of the last message of the timeline, given the conversation's last record.
+inline time_us sort_time_of(const record::conversation& x, ordinal_t ordinal,
+                            time_us time) noexcept {
+  return x.sort_time != 0 && x.sort_ordinal == ordinal ? x.sort_time : time;
+}
+
+/// The same, or the time at which the member has joined a room, if that was later.
+inline time_us sort_time_for(const record::member& member, const record::conversation& x,
+                             ordinal_t ordinal, time_us time) noexcept {
+  auto has_joined_last = x.kind != wire::conversation_kind::direct && member.before == ordinal;
+  return std::max(sort_time_of(x, ordinal, time),
+                  has_joined_last ? std::min(member.since, time) : 0);
 }
 
 /// The entries of one room.

@@ -22,11 +22,12 @@ inline std::string_view app_id_of(const record::account& x) {
 
 /// Returns the profile without its data. Only services get the app's id.
 inline wire::user_profile profile_of(user_id id, const record::account& x, bool for_service) {
-  return {id,
-          x.name,
-          {x.profile.display_name, x.profile.avatar},
-          x.role == record::role::service,
-          for_service ? app_id_of(x) : std::string_view{}};
+  return {.user = id,
+          .name = x.name,
+          .shown = {x.profile.display_name, x.profile.avatar},
+          .service = x.role == record::role::service,
+          .id = for_service ? app_id_of(x) : std::string_view{},
+          .avatar_trusted = x.profile.avatar_trusted};
 }
 
 inline wire::tenant shown_tenant(const record::tenant& x) {

@@ -66,6 +66,11 @@ inline key_range bitmap_with(conversation_id id, uint64_t term, seq_t seq) {
   return {bitmap_key(id, term, block_end(seq) - 1), bitmap_key(id, term, seq - 1)};
 }
 
+/// Returns true if the conversation is to index its earlier messages up to `level`.
+inline bool lacks_index(const record::conversation& x, record::search_level level) noexcept {
+  return x.indexed < level && x.created != 0 && x.import_until == 0 && x.deletion == 0;
+}
+
 inline uint64_t bits_in(const row& bitmap) {
   return record::decode<record::counter>(bitmap.value.bytes()).value_or(record::counter{}).value;
 }

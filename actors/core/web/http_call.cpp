@@ -165,10 +165,8 @@ void http_call::resolve_names(const std::function<void()>& then) {
   }
   try_to(wire::resolve{*text}, [this, text = *text, then](const wire::server_body& x) {
     auto refused = std::get_if<wire::error>(&x);
-    if (refused != nullptr && refused->code == ec::forbidden && !text.starts_with(no_tenant_mark))
-      return refuse(
-        ec::forbidden,
-        "only backends may write id: and key:; use an API key, or Parley's own name or id");
+    if (refused != nullptr && refused->code == ec::unknown_conversation && way().may_exist)
+      return refuse(ec::forbidden, "only backends create rooms by key; use an API key");
     if (refused != nullptr)
       return refuse(*refused);
     names_.learn(text, std::get<wire::resolved>(x));

@@ -2,6 +2,7 @@
 
 #include "actors/core/web/compression.hpp"
 #include "actors/core/web/json_input.hpp"
+#include "schema/avatar.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/fields.hpp"
@@ -71,6 +72,24 @@ const json_token& member_of(const json_token& request) {
       R"(an object must have an id and one request, as in {"id": 1, "ping": {}})"};
   return *found;
 }
+
+/// Finds out whether a text has addresses, which differ from reader to reader.
+struct address_probe final : wire::file_addresses {
+  explicit address_probe(const file_links& links) : links(links) {}
+
+  std::string of_message(const wire::cursor& at) const override {
+    is_needed = true;
+    return links.of_message(at);
+  }
+
+  std::string of_avatar(std::string_view user, std::string_view avatar) const override {
+    is_needed = is_needed || avatar_file(avatar).has_value();
+    return links.of_avatar(user, avatar);
+  }
+
+  const file_links& links;
+  mutable bool is_needed = false;
+};
 
 /// The node writes the tickets for a client that speaks JSON.
 frame taking_ticket_key(const frame& login) {
@@ -183,10 +202,9 @@ void json_stream::end_login(wire::server_frame& answer) {
 }
 
 void json_stream::write(std::string_view bytes) {
-  auto& known = pushes_.place_of(bytes);
-  auto is_known = known.frame == bytes;
-  if (is_known && !auto_ack_)
-    return add(known.text);
+  auto known = pushes_.find(bytes);
+  if (known != nullptr && !auto_ack_)
+    return add(*known);
   frame copy{bytes};
   auto said = wire::decode_server(copy);
   if (!said || said->request == own_hello)
@@ -196,14 +214,20 @@ void json_stream::write(std::string_view bytes) {
   if (login_ && said->request == own_login)
     end_login(*said);
   note(*said);
-  auto text = is_known ? known.text : text_of(*said, {&links_, !is_rich_});
+  if (known != nullptr)
+    return add(*known);
+  if (std::holds_alternative<wire::watched>(said->body)) {
+    address_probe links{links_};
+    auto text = text_of(*said, {&links});
+    if (!links.is_needed)
+      pushes_.add(bytes, text);
+    return add(std::move(text));
+  }
+  auto text = text_of(*said, {&links_, !is_rich_});
   auto message = std::get_if<wire::message>(&said->body);
   auto content = message != nullptr ? std::get_if<wire::content>(&message->body) : nullptr;
-  auto same_for_all = content != nullptr && !content->extra;
-  if (same_for_all && !is_known) {
-    known.frame = bytes;
-    known.text = text;
-  }
+  if ((content != nullptr && !content->extra) || std::holds_alternative<wire::viewers>(said->body))
+    pushes_.add(bytes, text); // It is the same for all readers.
   if (compresses_ && may_be_compressed(said->body))
     if (auto payload = deflate_message(text))
       return said_.push_back({*std::move(payload), true});

@@ -46,6 +46,10 @@ ingress:
     nginx.ingress.kubernetes.io/proxy-request-buffering: "off"  # Uploads are passed on at once.
     nginx.ingress.kubernetes.io/proxy-body-size: "0"  # The node limits the size of files.
 
+# The Gateways of an HTTPRoute for ingress.host, such as [{name: public, namespace: gateways}].
+# With them the chart creates no Ingress. Their listeners end TLS.
+gateways: []
+
 storage:
   size: 20Gi
   className: ""

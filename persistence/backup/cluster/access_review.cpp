@@ -7,6 +7,7 @@
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/record.hpp"
+#include "schema/rows/row_kinds.hpp"
 
 #include <algorithm>
 #include <set>
@@ -18,12 +19,12 @@ namespace {
 using finding_kind = review_finding::kind;
 using row_map = std::map<key, frame>;
 
-// The kinds of rows that a review compares; see schema/keys.hpp.
-constexpr char banned_file_row = 'B';
-constexpr char settings_row = 'H';
-constexpr char tenant_row = 'M';
-constexpr char account_row = 'a';
-constexpr char outbox_row = 'o';
+// The kinds of rows that a review compares.
+constexpr char banned_file_row = row_kinds::kind{"banned_file"}.byte;
+constexpr char settings_row = row_kinds::kind{"settings"}.byte;
+constexpr char tenant_row = row_kinds::kind{"tenant"}.byte;
+constexpr char account_row = row_kinds::kind{"account"}.byte;
+constexpr char outbox_row = row_kinds::kind{"outbox"}.byte;
 constexpr std::array reviewed_rows{banned_file_row, settings_row, tenant_row, account_row};
 constexpr std::string_view reviewed_kinds{reviewed_rows.data(), reviewed_rows.size()};
 
@@ -72,6 +73,7 @@ public:
 
   stored_backup source;
   std::map<key, review_finding> erasures; ///< By the outbox row of their order.
+  std::set<std::string> banned_files;     ///< The hashes that orders have named.
 
 private:
   void note(const row& x) {
@@ -81,17 +83,25 @@ private:
     auto order = kind == outbox_row && !x.value.empty()
                    ? record::decode<record::outbox>(x.value.bytes())
                    : std::nullopt;
-    if (!order || !order->wipe.file.empty() || order->wipe.forget)
+    if (order && !order->wipe.file.empty())
+      banned_files.insert(order->wipe.file);
+    if (!order || !order->wipe.file.empty() || order->wipe.forget || order->wipe.ends_chat)
       return; // Files and accounts have rows of their own.
     std::string what;
-    if (order->order.what == record::tenant_order::verb::delete_conversation)
+    if (order->order.what == record::job_order::verb::delete_conversation)
       what = in_hex(order->conversation) + " all";
     for (auto seq : order->wipe.seqs)
       what += (what.empty() ? in_hex(order->conversation) + " " : ",") + std::to_string(seq);
     for (auto user : order->wipe.users)
       what += (what.empty() ? "of user id:" : ",id:") + in_hex(user);
-    if (!what.empty())
-      erasures[x.key] = {finding_kind::erased_messages, {}, what};
+    if (what.empty())
+      return;
+    auto& found = erasures[x.key] = {finding_kind::erased_messages, {}, what};
+    if (order->wipe.all_words)
+      found.until = order->wipe.since;
+    else if (!order->wiped.empty())
+      found.later_hash =
+        record::encode(record::outbox{.wipe = order->wipe, .wiped = order->wiped}).bytes();
   }
 
   row_map changed_;
@@ -137,7 +147,7 @@ public:
       if (later_bytes == value.bytes())
         continue;
       if (at.bytes()[1] == account_row)
-        compare_accounts(value.bytes(), later_bytes);
+        compare_accounts(keys::user_at_end(at.bytes()), value.bytes(), later_bytes);
       else if (at.bytes()[1] == tenant_row)
         compare_tenants(value.bytes(), later_bytes);
       else if (at == keys::settings({0}) && !later_bytes.empty())
@@ -185,14 +195,21 @@ private:
 
   /// Only the deletion of a tenant removes an account's row. Undoing that, or a closing, may be the
   /// purpose of the restore, so their credentials are not listed for revocation.
-  void compare_accounts(std::string_view then, std::string_view later) {
+  void compare_accounts(user_id id, std::string_view then, std::string_view later) {
     auto before = record::decode<record::account>(then);
     auto after = later.empty() ? std::nullopt : record::decode<record::account>(later);
-    if (!before || !after || before->closed != 0)
+    if (!before || !after)
       return;
+    if (before->closed != 0) {
+      if (before->erasure.requested == 0 && after->erasure.requested != 0)
+        out_.insert({finding_kind::erased_account, {}, "id:" + in_hex(id)});
+      return;
+    }
     auto& user = before->name;
     if (after->closed != 0) {
-      add(*before, {finding_kind::closed_account, user});
+      add(*before, {after->erasure.requested != 0 ? finding_kind::erased_account
+                                                  : finding_kind::closed_account,
+                    user});
       return;
     }
     for (auto& x : before->keys)
@@ -207,14 +224,15 @@ private:
                      .lost_scopes = static_cast<uint16_t>(x.scopes & ~now->scopes)});
     if (!before->password_hash.empty() && before->password_hash != after->password_hash)
       add(*before, {finding_kind::password, user, {}, before->password_hash, after->password_hash});
+    auto is_kept_out = [](const record::account& x) { return x.locked_by_app || x.deactivated; };
     if (after->locked_until > before->locked_until
-        || (after->locked_by_app && !before->locked_by_app))
+        || (is_kept_out(*after) && !is_kept_out(*before)))
       add(*before, {finding_kind::lock,
                     user,
                     {},
                     {},
                     {},
-                    after->locked_by_app ? INT64_MAX : after->locked_until});
+                    is_kept_out(*after) ? INT64_MAX : after->locked_until});
     compare_devices(*before, *after);
   }
 
@@ -232,6 +250,31 @@ private:
 
   std::set<review_finding>& out_;
 };
+
+void set_hash_of_file(std::string_view hash, std::set<review_finding>& found) {
+  review_finding x{finding_kind::erased_file, {}, to_hex(hash.substr(0, sizeof(file_id)))};
+  if (found.erase(x) == 0)
+    return;
+  x.later_hash = hash;
+  found.insert(std::move(x));
+}
+
+/// A ban has only the beginning of a file's hash, but whoever had the file has all of it.
+status add_hashes_of_files(const reviewed_state& then, std::set<review_finding>& found) {
+  auto lacks_hash = [](const review_finding& x) {
+    return x.what == finding_kind::erased_file && x.later_hash.empty();
+  };
+  constexpr std::array file_rows{row_kinds::kind{"kept_file"}.byte};
+  for (uint8_t i = 0; i < shard_count && std::ranges::any_of(found, lacks_hash); ++i) {
+    row_map files;
+    if (auto done = read_backup_rows(then.source, {i}, {file_rows.data(), 1}, files); !done.ok())
+      return done;
+    for (auto& [at, value] : files)
+      if (auto kept = record::decode<record::kept_file>(value.bytes()))
+        set_hash_of_file(kept->file.hash_bytes(), found);
+  }
+  return {};
+}
 
 status review_rollback(backup_target& in, const rollback& x, const restore_progress& progress,
                        std::set<review_finding>& found, access_review& out) {
@@ -254,6 +297,10 @@ status review_rollback(backup_target& in, const rollback& x, const restore_progr
     if (done.ok())
       access_comparison{found}.compare({i}, before, after);
   }
+  for (auto& hash : later.banned_files)
+    set_hash_of_file(hash, found);
+  if (done.ok())
+    done = add_hashes_of_files(then, found);
   if (!done.ok())
     return done;
   for (auto& [order, finding] : later.erasures)
@@ -274,7 +321,7 @@ void add_pending_rollbacks(backup_target& in, time_us until, std::vector<rollbac
     return;
   auto at = rows.find(keys::settings({0}));
   if (auto settings = at != rows.end() ? decode_settings(at->second.bytes()) : nullptr)
-    for (auto& x : settings->operations.unreviewed)
+    for (auto& x : settings->operations.undecided())
       if (std::ranges::count(out, x) == 0)
         out.push_back(x);
 }
@@ -376,6 +423,11 @@ bool can_revoke(const review_finding& x) {
          || !x.hash.empty();
 }
 
+bool is_erasure(const review_finding& x) {
+  return (x.what >= finding_kind::closed_account && x.what <= finding_kind::deleted_tenant)
+         || x.what == finding_kind::erased_account;
+}
+
 std::string hash_of_receiver(const webhook& x) {
   return hash_token(x.url + " " + x.secret);
 }
@@ -385,7 +437,7 @@ const std::string& shown_user_of(const review_finding& x) {
 }
 
 std::string_view word_of(review_finding::kind x) {
-  constexpr std::array<std::string_view, 14> words{"api-key",
+  constexpr std::array<std::string_view, 15> words{"api-key",
                                                    "operator",
                                                    "password",
                                                    "device",
@@ -398,7 +450,8 @@ std::string_view word_of(review_finding::kind x) {
                                                    "narrowed-key",
                                                    "webhook",
                                                    "suspended-tenant",
-                                                   "cancelled-deletion"};
+                                                   "cancelled-deletion",
+                                                   "erased-account"};
   auto at = static_cast<size_t>(x);
   return at < words.size() ? words[at] : "unknown";
 }

@@ -33,6 +33,9 @@ access_review review_access(backup_target& in, const std::vector<rollback>& roll
 /// Returns true if the finding is an access that a command can revoke again.
 bool can_revoke(const review_finding& x);
 
+/// Returns true for a deletion or an erasure, which only `--repeat-erasures` repeats.
+bool is_erasure(const review_finding& x);
+
 /// Returns the `hash` of a webhook's finding, which covers its URL and its secret.
 std::string hash_of_receiver(const webhook& x);
 

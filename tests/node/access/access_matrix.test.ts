@@ -6,6 +6,7 @@ import { test } from "node:test";
 
 import { suite } from "../../../web/test/suite.js";
 import { callers, pairKeys } from "./callers.js";
+import { deadCitations } from "./citations.js";
 import { Deployment } from "./deployment.js";
 import { HttpClient } from "./http_client.js";
 import { Probe, type Result } from "./probe.js";
@@ -66,6 +67,9 @@ suite("access matrix", () => Promise.all([plain.node.remove(), withJwt.node.remo
     assert.deepEqual(Object.keys(samples).filter(name => !rows.some(x => x.name === name)), []);
     assert.deepEqual(distinct(rows.flatMap(x => Object.keys(x.cells))), distinct(callers.map(x => x.column)));
   });
+
+  test("the cited pages and sections exist", () =>
+    assert.deepEqual(deadCitations("../tests/node/access/matrix.txt"), []));
 
   for (const row of rows.filter(x => new RegExp(process.env.PARLEY_ROWS ?? "").test(x.name)))
     test(row.name, async () => {

@@ -52,6 +52,10 @@ const ownerDevice: Source = async s => s.newDevice(await s.owner());
 const userDevice: Source = async s => s.newDevice(await s.user());
 const shortToken = (who: "owner" | "user"): Source => async s =>
   ({ bearer: bearerOf(await s.manage("issue_token", { id: (await s[who]()).id, device: "phone" })) });
+const viewerToken: Source = async s => {
+  const rooms = [(await s.shared()).room, await s.channel()];
+  return { bearer: bearerOf(await s.manage("issue_viewer_token", { rooms })) };
+};
 const acting = (source: Source, who: "owner" | "user" = "owner"): Source => async s =>
   ({ ...await source(s), actFor: (await s[who]()).name });
 
@@ -125,7 +129,12 @@ export const callers: Caller[] = [
   caller("non", "non-member after act_for", "stranger", afterActFor, { transports: sockets }),
   caller("far", "user of another tenant", "stranger", using(elsewhere(userDevice), "login")),
 
+  caller("wat", "watcher", "watcher", using(userDevice, "login")),
+  caller("view", "viewer token", "viewer", using(viewerToken)),
+  caller("mod", "moderator", "watcher", using(userDevice, "login"), { settings: { moderator: true } }),
+
   impostor("device token", userDevice),
+  impostor("viewer token", viewerToken),
   impostor("user of no tenant", userDevice, { withoutTenant: true }),
   impostor("short token", shortToken("user")),
   impostor("key without act and rooms", s => s.key(allScopes.filter(x => x !== "act" && x !== "rooms"))),

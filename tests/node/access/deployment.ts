@@ -61,6 +61,8 @@ export class Deployment {
     await backend.must("PUT /v1/rights-profiles/everything", { allow: rights });
     await backend.must("PUT /v1/rights-profiles/nothing", { deny: rights });
     await backend.must("PUT /v1/room-types/class", { roles: [{ name: "teacher", can: ["write"] }] });
+    const audience = { name: "audience", can: ["write", "reply", "react", "attach", "edit", "recall_own"] };
+    await backend.must("PUT /v1/room-types/stream", { roles: [audience], watcher_role: "audience" });
     await backend.must("PUT /v1/users/@sam", {});
     await this.operate("POST /v1/users/@sam/reset-password", { password });
 

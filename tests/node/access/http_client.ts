@@ -17,7 +17,7 @@ function outcomeOf(status: number, type: string, text: string): Outcome {
   if (status < 300)
     return { code: "ok", body };
   const { code = String(status), title, retryable } = body as Partial<Outcome> & { title?: string };
-  return { code, text: title, retryable };
+  return { code, status, text: title, retryable };
 }
 
 export class HttpClient {

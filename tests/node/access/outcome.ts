@@ -9,6 +9,8 @@ export type Fields = Record<string, unknown>;
 export interface Outcome {
   /** "ok", an error code, or "closed" if the connection ended without a reason. */
   code: string;
+  /** The HTTP status of an error. */
+  status?: number;
   text?: string;
   retryable?: boolean;
   body?: unknown;

@@ -38,6 +38,7 @@ const toRoom = naming(async s => ({ to: (await s.shared()).room }));
 const message = naming(s => s.shared().then(x => ({ conversation: x.room, seq: x.seq })));
 const sharedPoll = naming(s => s.shared().then(x => ({ conversation: x.room, seq: x.poll })));
 const newRoom = naming(s => s.newRoom(room => ({ room })));
+const newConversation: Make = s => s.newRoom(conversation => ({ conversation }));
 const peer = naming(async s => ({ name: (await s.peer()).name }));
 const peers = naming(async s => ({ names: [(await s.peer()).name] }));
 const newUser = naming(async s => ({ name: (await s.newUser()).name }));
@@ -77,6 +78,16 @@ const applicant = (change: string): Make => s => s.newRoom(async room => {
 
 const managedRoom = async (s: Scene, settings: Fields = {}) =>
   (await s.manage<{ room: string }>("create_room", { title: "hall", managed: true, ...settings })).room;
+
+/** Returns `key:KEY` of a managed room that the owner is in, and the caller as its role says. */
+async function keyedRoom(s: Scene, settings: Fields = {}): Promise<string> {
+  const users = [s.owner(), ...s.hasJoined ? [s.user()] : []];
+  const [key, members] = [unique("order"), (await Promise.all(users)).map(x => x.name)];
+  const room = await managedRoom(s, { key, members, ...settings });
+  if (s.role === "former")
+    await (await s.author()).must("leave", { room });
+  return `key:${key}`;
+}
 
 const converted = (fields: Fields): Make => s => s.newRoom(async room => {
   await s.manage("change_room", { room, managed: true });
@@ -120,12 +131,20 @@ const newTenant: Make = async s => {
 };
 
 /** Outside of tenants a service must name the directory. */
-const directorySearch: Make = s => ({ prefix: "ada", ...!s.tenant && s.role === "backend" && { directory: "staff" } });
+const ownDirectory: Make = s => !s.tenant && s.role === "backend" ? { directory: "staff" } : {};
+const directorySearch = plus(ownDirectory, fixed({ prefix: "ada" }));
 
 const service = naming(async s => ({ name: "idle", twin: { name: (await s.newUser()).name } }));
 
 const existing = (request: string, field: string): Make => async s => {
   const fields = { [field]: unique("spare") };
+  await s.manage(request, fields);
+  return fields;
+};
+
+/** The backend has sent this request with the same fields before. */
+const following = (request: string, make: Make): Make => async (s, x) => {
+  const fields = (await make(s, x))!;
   await s.manage(request, fields);
   return fields;
 };
@@ -173,6 +192,13 @@ export const samples: Record<string, Make> = {
   "set_push token": () => ({ app: "ios", token: randomBytes(32).toString("hex") }),
   "set_keys": fixed(deviceKeys),
   "vault": fixed({ slot: "marks" }),
+  "conversations previews": fixed({ previews: true }),
+  "conversations compact": fixed({ compact: true }),
+  "conversations changed_since": async s => {
+    const user = await (s.role === "owner" ? s.owner() : s.user());
+    const { cursor } = await (await s.as(user)).must<Fields>("conversations", { with_cursor: true });
+    return { changed_since: cursor };
+  },
   "search_all": fixed({ text }),
   "put_file": upload,
   "(upload by POST)": upload,
@@ -242,6 +268,7 @@ export const samples: Record<string, Make> = {
   }),
 
   "history": conversation(),
+  "history folded": conversation({ folded: true }),
   "history pinned": conversation({ pinned: true }),
   "history of a direct chat": async s => ({ conversation: await directChat(s) }),
   "history of a key's room": async s => ({ conversation: await backendRoom(s) }),
@@ -273,6 +300,7 @@ export const samples: Record<string, Make> = {
   "create_room sealable": creation({ managed: true, sealable: true }),
   "create_room history all": creation({ history: "all" }),
   "create_room key": () => [unique("order")].map(key => ({ title: "new", key, http: { room: `key:${key}` } }))[0],
+  "(create or update a room)": () => ({ room: `key:${unique("order")}`, title: "new", slow: 10 }),
   "join": async s => ({ room: await managedRoom(s, { access: "open" }) }),
   "enter": async s => {
     const [maker, code] = [await s.as(await s.peer()), randomBytes(16).toString("hex")];
@@ -327,6 +355,22 @@ export const samples: Record<string, Make> = {
   "set_roster": converted({ title: "class", members: [] }),
   "add_outsiders": inTenant(newRoom({ outsiders: ["sam"] })),
 
+  "watch": conversation(),
+  "watch a channel": async s => ({ conversation: await s.channel() }),
+  "unwatch": conversation(),
+  "history of a channel": async s => ({ conversation: await s.channel() }),
+  "send in a channel": async s => ({ to: await s.channel(), text }),
+  "members prefix": room({ prefix: "ad" }),
+  "browse_rooms": ownDirectory,
+  "browse_rooms directory": fixed({ directory: "board" }),
+  "issue_viewer_token": async s => ({ rooms: [await s.channel()] }),
+  "put_user moderator": newId({ moderator: true, changes: { moderator: true } }),
+  "clear_live": s => s.newRoom(async room => ({ room, members: [(await s.peer()).name] }), { live: true }),
+
+  "resolve key": async s => ({ text: await keyedRoom(s) }),
+  "resolve key of a listed room": async s => ({ text: await keyedRoom(s, { access: "open", directory: "staff" }) }),
+  "(room by key:)": async s => ({ room: await keyedRoom(s) }),
+
   "resolve": fixed({ text: "id:1" }),
   "put_user": newId(),
   "put_user locked_until": newId({ locked_until: inSeconds(86_400) }),
@@ -342,12 +386,13 @@ export const samples: Record<string, Make> = {
   "export_user": peer(),
   "(export a file)": async s => ({ name: (await s.owner()).name, sha256: (await s.picture()).sha256 }),
   "erase_user": newUser(),
-  "get_erasure": async s => {
-    const { name } = await s.newUser();
-    await s.manage("erase_user", { name });
-    return { name };
-  },
-  "delete_conversation": s => s.newRoom(conversation => ({ conversation })),
+  "get_erasure": following("erase_user", newUser()),
+  "get_user_deletion": following("close_account", newUser()),
+  "deactivate_user": newUser(),
+  "reactivate_user": following("deactivate_user", newUser()),
+  "delete_conversation": newConversation,
+  "erase_conversation": newConversation,
+  "get_conversation_deletion": following("delete_conversation", newConversation),
   "export_page": conversation(),
   "import_batch": batch(),
   "import_batch outsiders": inTenant(batch({ outsiders: ["sam"], members: [{ user: "sam" }] })),
@@ -360,19 +405,31 @@ export const samples: Record<string, Make> = {
   "put_words type": fixed({ action: "refuse", type: "class", lines: "casino", http: { bytes: "casino" } }),
   "get_case": reported(),
   "decide_case": reported({ decision: "dismissed" }),
+  "delete_case": reported(),
 
   "act_for a service": service(),
   "issue_token for a service": service(),
   "put_user for a service": service({ locked: true, changes: { locked: true } }),
   "close_account of a service": service(),
+  "deactivate_user for a service": service(),
 
   "put_tenant": () => ({ tenant: unique("west") }),
   "get_tenant": inTenant(s => s.owner().then(() => ({ tenant: s.tenant }))),
   "usage": newTenant,
   "put_quotas": plus(newTenant, fixed({ max_users: 5 })),
   "delete_tenant": newTenant,
+  "erase_tenant": newTenant,
+  "get_tenant_deletion": following("delete_tenant", newTenant),
+  "schedule_tenant_deletion": plus(newTenant, fixed({ after_days: 30 })),
+  "cancel_tenant_deletion": newTenant,
+  "audit_records": fixed({}),
+  "audit_records tenant": inTenant(s => s.owner().then(() => ({ tenant: s.tenant }))),
   "put_room_type": fixed({ type: "spare" }),
   "delete_room_type": existing("put_room_type", "type"),
   "put_profile": fixed({ profile: "spare" }),
   "delete_profile": existing("put_profile", "profile"),
+  // All scenes share the app's settings and lists, so these put the defaults.
+  "put_settings": fixed({ registration: "open", presence: "contacts" }),
+  "app_words": fixed({ action: "refuse" }),
+  "put_app_words": fixed({ action: "refuse", lines: "", http: { bytes: "\n" } }),
 };

@@ -15,7 +15,8 @@ export interface User {
 }
 
 /** The caller's account, as the scene's rooms see it. */
-export type Role = "owner" | "admin" | "member" | "former" | "stranger" | "backend" | "bound" | "service";
+export type Role = "owner" | "admin" | "member" | "former" | "stranger" | "watcher" | "viewer" | "backend" | "bound"
+  | "service";
 
 const picture = Buffer.from("89504e470d0a1a0a00000000", "hex");
 const sha256 = createHash("sha256").update(picture).digest("hex");
@@ -91,7 +92,7 @@ export class Scene {
     return (await this.as(await this.owner())).must<T>(request, fields);
   }
 
-  get #hasJoined(): boolean {
+  get hasJoined(): boolean {
     return ["admin", "member", "former"].includes(this.role);
   }
 
@@ -107,21 +108,33 @@ export class Scene {
   readonly author = memoized(async () => {
     if (this.role === "bound" || this.role === "service")
       return (await this.socket()).logIn(this.role === "bound" ? await this.boundKey() : this.serviceToken);
-    return this.role === "backend" ? this.backend() : this.as(await (this.#hasJoined ? this.user() : this.owner()));
+    const writes = this.hasJoined || this.role === "watcher";
+    return this.role === "backend" ? this.backend() : this.as(await (writes ? this.user() : this.owner()));
   });
 
   /** Creates a room of the owner, and returns the result of `fill`. A former member leaves after `fill`. */
   async newRoom<T>(fill: (room: string) => T | Promise<T>, settings: Fields = {}): Promise<T> {
-    const members = this.#hasJoined ? [(await this.user()).name] : [];
+    const members = this.hasJoined ? [(await this.user()).name] : [];
     const { room } = await this.asOwner<{ room: string }>("create_room",
       { title: "club", members: [(await this.peer()).name, ...members], ...settings });
     if (this.role === "admin")
       await this.manage("change_members", { room, members, role: "admin" });
+    if (["watcher", "viewer"].includes(this.role) && !settings.access && !settings.live)
+      await this.makeWatchable(room);
     const result = await fill(room);
     if (this.role === "former")
       await (await this.author()).must("leave", { room });
     return result;
   }
+
+  async makeWatchable(room: string): Promise<void> {
+    for (const change of [{ type: "stream" }, { access: "open" }, { history: "shared" }])
+      await this.manage("change_room", { room, ...change });
+  }
+
+  /** A watchable room, whatever the caller's role. */
+  readonly channel = memoized(() => this.newRoom(room => this.makeWatchable(room).then(() => room),
+    { access: "closed" }));
 
   /** An upload of the owner. */
   readonly picture = memoized(async () => {

@@ -1,6 +1,6 @@
 // Names and constants that the access tests share.
 
-export const boundScopes = ["send", "rooms", "read", "users", "act", "import", "moderate"];
+export const boundScopes = ["send", "rooms", "read", "users", "act", "import", "moderate", "audit"];
 export const allScopes = [...boundScopes, "configure", "webhooks"];
 export const password = "correct horse";
 export const jwtOptions = ["--jwt-ids", "--jwt-tenant-claim", "tenant"];

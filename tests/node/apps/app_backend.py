@@ -15,7 +15,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple, TypeVar
 
 from websockets.exceptions import ConnectionClosed
-from websockets.legacy.client import connect  # The same in Debian 12 and 13.
+from websockets.legacy.client import connect
 
 import api_document
 from http_node import PATIENCE, Answer, Cluster, Node

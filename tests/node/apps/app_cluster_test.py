@@ -36,6 +36,7 @@ class OneNode(Requests):
         bob, room = self.user(), self.before[1]["room"]
         self.does(bob.token, f"POST rooms/{room}/enter", {"code": self.link})
         self.assertEqual(self.texts(bob.token, room), ["early"])
+        self.does(bob.token, f"DELETE rooms/{room}/members/me")
 
     def test_ids_and_keys_survive_a_kill(self) -> None:
         self.node.kill()

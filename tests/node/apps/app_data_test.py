@@ -92,6 +92,14 @@ class Data(Room):
         said = self.node.ask("PATCH", Lenient("/v1/me"), shown, self.ada.token)
         self.assertLess(said.status, 300, said.bytes)
 
+    def test_a_service_is_told_how_to_set_its_display_name(self) -> None:
+        key = add_key(self.node, "send")
+        name = self.does(key, "GET me")["name"]
+        said = self.ask(self.key, f"PUT users/@{name}", {"display_name": "Shop"})
+        self.assertIn(b"PATCH /v1/me", said.bytes)
+        self.does(key, "PATCH me", {"display_name": "Shop"})
+        self.assertEqual(self.does(key, "GET me")["display_name"], "Shop")
+
     def test_a_direct_chat_and_a_stranger_get_no_data(self) -> None:
         chat = self.does(self.ada.token, f"POST conversations/@{self.bob.name}/messages",
                          {"text": "hi"})["conversation"]

@@ -93,17 +93,20 @@ class Ids(App):
         self.assertEqual(self.does(ada.token, f"GET rooms/{room}")["title"], ada.id)
         self.assertEqual(self.texts(ada.token, room), [ada.id, "key:17"])
 
-    def test_a_person_may_not_write_ids_or_keys(self) -> None:
+    def test_a_person_may_write_no_ids_and_only_the_keys_of_known_rooms(self) -> None:
         ada, bob, key = self.user(), self.user(), f"key:{unique('room')}"
         self.does(self.key, f"PUT rooms/{key}", {"title": "t", "members": [ada.id]})
         for route, body in ((f"GET users/{bob.id}", None), ("GET users/id:nobody", None),
                             (f"GET users/{bob.id}/avatar", None), (f"PUT users/{ada.id}", {}),
-                            (f"GET rooms/{key}", None), ("PUT rooms/key:new", {"title": "t"}),
-                            (f"POST conversations/{key}/messages", {"text": "hi"}),
+                            ("PUT rooms/key:new", {"title": "t"}),
                             ("POST messages", {"to": [bob.id], "text": "hi"}),
                             ("POST rooms", {"title": "t", "members": [bob.id]})):
             with self.subTest(route):
                 self.refused("forbidden", ada.token, route, body)
+        for route, body in ((f"GET rooms/{key}", None),
+                            (f"POST conversations/{key}/messages", {"text": "hi"})):
+            self.does(ada.token, route, body)
+            self.refused("unknown_conversation", bob.token, route, body)
         self.refused("forbidden", ada.token, "GET me", Parley_As=bob.id)
         self.refused("login_first", "", f"GET users/{bob.id}")
 

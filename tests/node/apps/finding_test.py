@@ -157,7 +157,7 @@ class Prefixes(App):
         self.node.options += self.options
         self.node.start()
         self.send(self.key, room, "new bicycle")
-        self.assertEqual(self.found(room, "bic"), ["new bicycle"])
+        wait_for(lambda: self.found(room, "bic") == ["new bicycle", "old bicycle"])
         self.assertEqual(self.found(room, "bicycle"), ["new bicycle", "old bicycle"])
 
 

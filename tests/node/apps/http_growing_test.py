@@ -8,7 +8,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from websockets.legacy.client import connect  # The same in Debian 12 and 13.
+from websockets.legacy.client import connect
 
 from app_backend import App, Writer
 from http_node import PATIENCE, Answer, Node

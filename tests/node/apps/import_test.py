@@ -45,7 +45,8 @@ class OwnNode(Transfers):
         lines = [
             user("cleo", confined=True, directory="acme"),
             user(ADA, display_name="Ada", avatar="https://example.org/a.png", data={"a": [1]}),
-            user(BOB, locked=True), user(EVE),
+            user(BOB, locked=True),
+            user(EVE, avatar="https://example.org/e.png", avatar_trusted=True),
             {**room(""), "room": "ab" * 16, "access": "by_request", "dissolved": True},
             message(1, ADA, "bye"), member(ADA, role="owner"),
             room("a", announcement="Be kind", access="open", history="shared", shared_from="m3",

@@ -126,6 +126,26 @@ class Previews(App):
         self.assertEqual(site.asked, [])
         self.assertEqual(self.preview_of(site.add())["data"]["title"], "Blue bike")
 
+    def test_a_picture_counts_as_stored_bytes_of_the_tenant_while_it_is_stored(self) -> None:
+        key, tenant = add_key(self.node, *BACKEND, "configure"), unique("school")
+        self.room = self.does(key, "PUT rooms/key:shop", {"title": "shop"},
+                              Parley_Tenant=tenant)["room"]
+
+        def stored_bytes() -> int:
+            return self.does(key, f"GET tenants/{tenant}/usage")["stored_bytes"]
+        link = self.site.add(with_picture(self.site.add(LARGEST_PICTURE)))
+        made = self.does(key, "POST users/id:ada/sessions", {}, Parley_Tenant=tenant)
+        ada = f"{made['name']}~{made['token']}"
+        self.does(key, f"POST rooms/{self.room}/members", {"members": [made["name"]]},
+                  Parley_Tenant=tenant)
+        before = self.counts()
+        seq = self.send(ada, self.room, link)
+        wait_for(lambda: self.counts() - before)
+        wait_for(lambda: stored_bytes() >= len(LARGEST_PICTURE))
+        self.assertLess(stored_bytes(), 2 * len(LARGEST_PICTURE))
+        self.does(ada, f"DELETE conversations/{self.room}/messages/{seq}")
+        wait_for(lambda: stored_bytes() < len(LARGEST_PICTURE) / 10)
+
     def test_readers_get_the_first_link_with_its_picture_from_the_node(self) -> None:
         picture = self.site.add(LARGEST_PICTURE).removeprefix(self.site.url)
         page = with_picture(picture + "?a%20b&amp;c") + (

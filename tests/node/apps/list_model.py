@@ -7,7 +7,7 @@ Row = dict[str, Any]
 PREVIEW = ("type", "seq", "sender", "time", "text", "mentions", "edited", "expires", "thread")
 CONTENT = ("type", "text", "mentions", "edited", "reactions")
 SETTINGS = ("kind", "title", "tags", "first_seq", "last_seq", "pinned", "muted_until", "hidden")
-COUNTED = ("head", "active", "unread", "mentions", "kept_from")
+COUNTED = ("head", "active", "sort_time", "unread", "mentions", "kept_from")
 
 
 def only(value: Any, names: tuple[str, ...]) -> Row:
@@ -41,6 +41,7 @@ class Entry:
     first_seq: int = 1
     last_seq: int = 0
     left_at: int = 0  # The time at which the list learned of it.
+    sort_time: int = 0  # Of the last message of the timeline, even a deleted one, or of joining.
     read: int = 0
     pinned: bool = False
     muted_until: int | str = 0
@@ -92,6 +93,7 @@ class Entry:
 
     def joined(self, seq: int) -> None:
         self.first_seq, self.last_seq, self.read, self.hidden = seq, 0, seq - 1, False
+        self.sort_time = self.last["time"]
 
     def left(self, seq: int) -> None:
         self.last_seq, self.hidden = seq, False
@@ -124,8 +126,9 @@ def expected_list(entries: list[Entry], query: Row) -> tuple[list[Entry], Row]:
     if which == "all":
         listed = sorted(passing, key=lambda x: x.conversation)
     else:
+        time = Entry.active if query.get("by_sort_time") == "false" else lambda x: x.sort_time
         listed = sorted((x for x in passing if x.hidden == (which == "hidden")),
-                        key=lambda x: (x.pinned, x.active()), reverse=True)
+                        key=lambda x: (x.pinned, time(x)), reverse=True)
     totals = {"total": len(listed)}
     if which == "shown":  # docs/build/receipts.md promises these only here.
         totals |= {"unread": sum(len(x.unread()) for x in listed if not x.muted_until),

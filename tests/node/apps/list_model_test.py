@@ -92,7 +92,8 @@ class Life:
                 self.test.does(self.test.key, f"GET rooms/{conversation}/members")
             return History([x for page in reversed(pages) for x in page["messages"]],
                            pages[0]["first"])
-        return Entry(user, conversation, kind, load=load, **more)
+        first, = self.get(user, f"conversations/{conversation}/messages", {})["messages"]
+        return Entry(user, conversation, kind, load=load, sort_time=first["time"], **more)
 
     def list_of(self, user: str) -> list[Entry]:
         return [x for entries in self.members.values() for x in entries if x.user == user]
@@ -137,18 +138,17 @@ class Life:
 
     # Steps
 
-    def write(self, entry: Entry, route: str, body: Any, apart: bool, **query: Any) -> bool:
+    def write(self, entry: Entry, route: str, body: Any, apart: bool, **query: Any) -> Any:
         seq = entry.head() + 1
         unseen_from = 0 if apart else self.dice.choice(
             [0, 1, 1, seq, self.dice.randint(1, seq), max(1, seq - 2)])
         if unseen_from:
             (query if body is None else body)["unseen_from"] = unseen_from
         route += f"?{urlencode(query)}" if query else ""
-        if self.request(entry.conversation, entry.user, route, body) is None:
-            return False
-        if not apart:
+        answer = self.request(entry.conversation, entry.user, route, body)
+        if answer is not None and not apart:
             entry.wrote(seq, unseen_from)
-        return True
+        return answer
 
     def content(self, entry: Entry) -> Row:
         return {"text": unique("text"),
@@ -164,9 +164,10 @@ class Life:
         if self.dice.random() < 0.3 and (root := self.target(entry)) and "thread" not in root:
             body["thread"] = root["seq"]
         apart = "thread" in body and entry.conversation == self.threaded
-        if self.write(entry, "POST conversations/{}/messages", body, apart) and not apart:
+        if (sent := self.write(entry, "POST conversations/{}/messages", body, apart)) and not apart:
             for member in self.members[entry.conversation]:
-                member.hidden &= bool(member.last_seq)
+                if not member.last_seq:
+                    member.hidden, member.sort_time = False, sent["time"]
 
     def edit(self, entry: Entry) -> None:
         if (x := self.target(entry, own=True)) and self.edits[entry.conversation, x["seq"]] < 8:
@@ -391,7 +392,8 @@ class Life:
         queries = [*({"which": x, "previews": "true"} for x in lists),
                    *({x: y} for x, y in filters),
                    *(dict(dice.sample(filters, 2), which=x, previews="true") for x in lists)]
-        comparisons = [(self.compare_list, x) for x in queries]
+        comparisons = [(self.compare_list, x | dice.choice([{}, {"by_sort_time": "false"}]))
+                       for x in queries]
         dice.shuffle(comparisons)  # The first request may repair what the others would get wrong.
         comparisons.insert(dice.choice([0, len(queries)]),
                            (self.compare_copy, {"previews": "true"}))

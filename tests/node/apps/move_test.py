@@ -21,7 +21,8 @@ SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get("PARLEY_SEEDS", "2")))
 NUMBERS = {"conversation", "room", "seq", "ordinal", "sender_id", "user_id", "client_id", "url",
            "head", "first_seq", "last_seq", "read", "reaction_records", "last_reply", "next"}
 LEFT_BEHIND = {
-    "last", "active", "replies", "trimmed",  # They count events and messages that stay behind.
+    # These count events and messages that stay behind.
+    "last", "active", "sort_time", "replies", "trimmed",
     "pinned", "hidden", "notify", "unread_from",  # These are settings in a user's list.
     "delivered", "since", "creator", "last_seen"}
 
@@ -79,7 +80,8 @@ class View:
             for path in ("", "/members?with=data", "/members?which=banned"):
                 said = self.site.ask(who, "GET", f"rooms/{conversation}{path}")
                 page = said.json if said.status == 200 else {"code": said.json["code"]}
-                page.get("members", []).sort(key=lambda x: self.site.label_of(x["name"]))
+                if path:  # The room itself has the number of its members.
+                    page.get("members", []).sort(key=lambda x: self.site.label_of(x["name"]))
                 self.note(f"{who} gets {label}{path}", page)
 
     def add_conversation(self, label: str, conversation: str) -> None:
@@ -360,7 +362,7 @@ class SingleCases(Moves):
             ([room("a"), message(1, "ada", "x", deleted=True)], "'text' is not a known field"),
             ([room("a"), {"type": "message", "time": at(1), "text": "x"}], "'sender'"),
             ([room("a"), message(1, "ada", "a b", mention_spans=[span])], "must begin at an @"),
-            ([room("a"), member("ada", unlisted=True)], "'unlisted' is not a known field"),
+            ([room("a"), member("ada", disappearing=60)], "'disappearing' is not a known field"),
             ([direct("ada", "ada"), member("ada", stays=[{"last": False}])], "'last'")]
         for lines, cause in cases:
             self.assertIn(cause, self.imports([user("ada"), *lines], status=1).stderr)

@@ -63,6 +63,12 @@ class Search(Club):
             self.send(self.ada.token, places[i * i // 3 % 3], text)
         self.assertEqual(self.found(4, text="tea"), texts[::-1])
 
+    def test_a_prefix_is_refused_without_its_index(self):
+        self.send(self.ada.token, self.room, "coffee café الأيام")
+        for word in ("coffee", "cof", "café", "الأيام", "nothing"):
+            self.refused("unsupported", self.bob.token, "POST search",
+                         {"text": word, "prefix": True})
+
     def test_old_and_recent_messages_of_a_long_conversation_are_found(self):
         seqs = [self.send(self.key, self.room, f"tea number{i}") for i in range(140)]
         self.does(self.key, f"DELETE {self.here}/messages/{seqs[5]}")

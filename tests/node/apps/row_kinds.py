@@ -96,7 +96,8 @@ OF_SHARDS = {
     "S user": Kind(OWN, BLANK),
     "D directory word (user | conversation)": Kind(KEPT, GONE),
     "M tenant": Kind(KEPT, GONE),  # A suspension does not move.
-    "C (tenant | type) slot": Kind(KEPT, BLANK),  # A tombstone stays, and does not move.
+    # A tombstone stays. Neither it nor the app's lists move.
+    "C (tenant | type | app) slot": Kind(KEPT, BLANK),
     "I tenant entry (user | conversation) [seq]": Kind(KEPT, GONE, COMPARES),
     "_ [topic [time] owner]": Kind(KEPT, BLANK, COMPARES),
     "W conversation": Kind(OWN, BLANK),
@@ -105,6 +106,13 @@ OF_SHARDS = {
     "7 tag part rest": Kind(OWN, GONE),
     "8 period tag": Kind(OWN, GONE),
     "9 owner": Kind(OWN, GONE, untried="it is only ever deleted"),
+    "! owner job number": Kind(OWN, GONE, untried="it lasts only until the job has finished"),
+    "# owner user day file2": Kind(OWN, BLANK),
+    "$ user file": Kind(KEPT, BLANK),
+    "% conversation user seq": Kind(KEPT, GONE),
+    "& user conversation": Kind(OWN, BLANK),
+    "* tag time number": Kind(OWN, BLANK),
+    "+ user conversation": Kind(LEFT, GONE, untried="conversation_deletion_test.py keeps a mute"),
 }
 
 # These are all Kind(OWN, BLANK). The entries of Raft's log lose their words when it is cut.
@@ -116,10 +124,10 @@ OF_NODES = {"f", "a", "n", "c", "r", "b", "w", "m", "p", "d", "e", "t", "o",
 FIELDS = {
     "Account": (
         "name profile lockedUntil subject lockedByApp confined directory data listed tenant "
-        "rights",
+        "rights deactivated moderator avatarTrusted",
         "role passwordHash devices created visibility lastSeen sessions keys closed write add "
         "mention noReceipts registered reachedOn reached tokenKey hasPush keysVersion listLog "
-        "renewedToken earlierTokens listIndex metered activeUntil erasure"),
+        "renewedToken earlierTokens listIndex metered activeUntil erasure wiping"),
     "Conversation": (
         "kind title open created access quiet dissolved announcement keep orphaned inviters slow "
         "newcomers managed sharedFrom key data tags directory sealable pins membersMentionAll "
@@ -127,14 +135,15 @@ FIELDS = {
         "pair first firstTime gone request creator offeredTo offeredUntil logged due dissolvedAt "
         "titledBy titledAt titledBefore noted importUntil importFingerprint imported sealing timer "
         "toNote importsInviters revisions picturedBy reorders listedUpto filesFrom termsFrom "
-        "recent meteredFrom deletion deleted notifiedUpto"),
+        "recent meteredFrom deletion deleted notifiedUpto involvedFrom pictureBytes receipt "
+        "sortTime sortOrdinal indexedTime members indexed"),
     "Member": (
         "name owner joined left read earlier admin mutedUntil trulyRead vouched removed before "
         "waitsFrom blocks data senior appRole outsider",
         "delivered trulyDelivered since returnedOn returns discreet headstart commitsIn commits "
-        "hides rests hasNote threadsRead own"),
+        "hides rests hasNote threadsRead own threadMentions"),
     "Mailbox": (
         "kind title joined left readSeq readOrdinal earlier tags picture",
         "version since settings guest imported sealed rest stamp restOfFormat12 large "
-        "addedByPerson tenant"),
+        "addedByPerson tenant sortTime"),
 }

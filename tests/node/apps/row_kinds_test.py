@@ -20,6 +20,8 @@ from webhook_receiver import wait_for
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 WORD = "qzjxkvwpgfby"  # It is in all that users write, and in their ids.
+TENANT = "north"  # The audit trail keeps the name of a deleted tenant.
+APP_WORDS = "settings/words/mask"
 
 
 def source(path: str) -> str:
@@ -28,7 +30,7 @@ def source(path: str) -> str:
 
 def kinds_in_grammar() -> list[str]:
     """Returns each letter with its operands. Two blanks or a record's name end those."""
-    rules = re.findall(r"^//.* [=|] ('\w'.*)$", source("schema/keys.hpp").replace("' | '", "'/'"),
+    rules = re.findall(r"^//.* [=|] ('\S'.*)$", source("schema/keys.hpp").replace("' | '", "'/'"),
                        re.MULTILINE)
     return [x.replace("'", "") for rule in rules
             for x in re.split(r"  | [A-Z]", rule)[0].split("/")]
@@ -56,9 +58,11 @@ class Statements(unittest.TestCase):
             self.assertCountEqual(fields, kept.split() + left.split(), name)
 
     def test_store_check_has_a_decoder_for_each_kind(self) -> None:
-        """It has its own code for messages."""
-        for table, kinds in (("decoders", OF_SHARDS.keys() - {"t conversation seq"}),
-                             ("raft_decoders", OF_RAFT), ("node_decoders", OF_NODES)):
+        """It takes the decoders of a shard's rows from the inventory."""
+        inventory = re.findall(r"^  \{'(.)', .*, (?:decodes|never_stored)",
+                               source("schema/rows/row_kinds.hpp"), re.MULTILINE)
+        self.assertCountEqual(inventory, [x[0] for x in OF_SHARDS])
+        for table, kinds in (("raft_decoders", OF_RAFT), ("node_decoders", OF_NODES)):
             body = source("persistence/store_check.cpp").split(f" {table}[] = ")[1].split("\n};")[0]
             self.assertCountEqual(re.findall(r"\{'(\w)',", body), [x[0] for x in kinds], table)
 
@@ -98,10 +102,17 @@ class RealRows(Transfers, Tenants):
                       {"at": in_seconds(86400), "text": WORD})
 
     def write_tenant(self) -> None:
-        self.put_words(WORD, "mask", f"{WORD}x")
-        pupil = self.user_in(WORD, WORD, display_name=WORD)
-        self.within(WORD, f"PUT rooms/key:{WORD}",
+        self.put_words(TENANT, "mask", f"{WORD}x")
+        pupil = self.user_in(TENANT, WORD, display_name=WORD)
+        self.within(TENANT, f"PUT rooms/key:{WORD}",
                     {"title": WORD, "members": [pupil.id], "tags": [WORD]})
+
+    def write_deletions(self, ada: User, room: str) -> None:
+        seq = self.send_file(ada.token, room, b"a recalled file")
+        self.does(ada.token, f"DELETE conversations/{room}/messages/{seq}")
+        gone = self.user()
+        self.send(gone.token, f"@{ada.name}", "bye")
+        self.does(self.key, f"DELETE users/{gone.id}")
 
     def write_every_kind(self) -> tuple[list[User], list[str]]:
         self.hook_id = self.operate("POST webhooks", {"pull": True})["id"]
@@ -115,7 +126,9 @@ class RealRows(Transfers, Tenants):
         self.does(ada.token, "PUT me/quiet-hours", {"from": "22:00", "to": "07:00", "zone": "UTC"})
         self.write_additions(ada, bob, room)
         self.write_messages(ada, bob, room)
+        self.write_deletions(ada, room)
         self.write_tenant()
+        self.does(self.key, f"PUT {APP_WORDS}", f"{WORD}y".encode(), Content_Type="text/plain")
         for _ in range(6):
             self.send(ada.token, sealed, WORD)
         self.does(ada.token, f"PATCH rooms/{sealed}", {"keep": {"messages": 1}})
@@ -148,19 +161,21 @@ class RealRows(Transfers, Tenants):
 
     def test_a_move_keeps_and_leaves_what_is_stated(self) -> None:
         lines = self.exported("--files", "saved")
-        of_tenant = self.exported("--tenant", WORD)
+        of_tenant = self.exported("--tenant", TENANT)
         self.new_node()
-        self.imports(of_tenant, "--tenant", WORD)
+        self.imports(of_tenant, "--tenant", TENANT)
         self.imports(lines, "--files", "saved")
         self.assert_rows({x for x, kind in self.tried.items() if kind.move is Move.KEPT},
                          {x for x, kind in self.tried.items() if kind.move is Move.LEFT})
+        self.assertEqual(self.does(self.key, f"GET {APP_WORDS}"), b"")
 
     def test_erasing_leaves_what_is_stated_and_no_word(self) -> None:
         for case in self.operate("GET reports")["cases"]:
             self.operate(f"POST reports/{case['case']}/keep", {"until": 0})
         for room in self.rooms:
             self.does(self.key, f"DELETE rooms/{room}")
-        self.delete_tenant(WORD)
+        self.delete_tenant(TENANT)
+        self.does(self.key, f"PUT {APP_WORDS}", b"", Content_Type="text/plain")
         due = time.time() + 1
         for person in self.people:
             self.does(self.key, f"DELETE users/{person.id}")
@@ -173,10 +188,8 @@ class RealRows(Transfers, Tenants):
                          {x for x, kind in self.tried.items() if kind.erasure is Erasure.GONE})
         self.node.ctl("--timeout", "60", "erase", "user", self.user().name, "--yes")  # It compacts.
         self.node.kill()
-        audited = f"outcome=done tenant={WORD}".encode()  # The audit log names a deleted tenant.
         self.assertEqual([x.name for x in pathlib.Path(self.node.place.name).rglob("*")
-                          if x.is_file()
-                          and WORD[2:-1].encode() in x.read_bytes().replace(audited, b"")], [])
+                          if x.is_file() and WORD[2:-1].encode() in x.read_bytes()], [])
 
 
 class RowsOfACluster(ClusterApp):

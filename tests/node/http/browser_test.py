@@ -14,7 +14,7 @@ import urllib.error
 import urllib.request
 
 import websockets
-from websockets.legacy.client import connect  # The same in Debian 12 and 13.
+from websockets.legacy.client import connect
 
 import api_document
 

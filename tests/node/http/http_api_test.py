@@ -27,6 +27,13 @@ LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions
             "GET /v1/users/{name}/export", "POST /v1/users/{name}/erasure",
             "GET /v1/users/{name}/export/files/{sha256}",
             "GET /v1/users/{name}/erasure", "DELETE /v1/conversations/{conversation}",
+            "GET /v1/users/{name}/deletion", "DELETE /v1/conversations/{conversation}/cases/{seq}",
+            "POST /v1/conversations/{conversation}/erasure", "GET /v1/audit-records",
+            "POST /v1/users/{name}/deactivate", "POST /v1/users/{name}/reactivate",
+            "GET /v1/conversations/{conversation}/deletion", "GET /v1/directory/open-rooms",
+            "POST /v1/viewer-tokens", "DELETE /v1/rooms/{room}/live-messages/{member}",
+            "PUT /v1/rooms/{room}/settings", "PUT /v1/settings", "GET /v1/settings",
+            "GET /v1/settings/words/{action}",
             *(x.format("/v1/conversations/{conversation}/messages/{seq}") for x in (
                 "PUT {}/vote", "POST {}/end-poll", "PUT {}/reminder", "DELETE {}/reminder"))}
 

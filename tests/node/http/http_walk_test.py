@@ -37,8 +37,8 @@ class Walk(unittest.TestCase):
         paths = self.go("", "GET /v1/openapi.json")["paths"]
         for part in (self.node_itself, self.accounts, self.messages, self.files, self.rooms,
                      self.links, self.threads, self.pushes, self.backends, self.apps, self.imports,
-                     self.feeds, self.tenants, self.cases, self.additions, self.lifecycle,
-                     self.stops, self.ends):
+                     self.feeds, self.tenants, self.settings, self.cases, self.additions,
+                     self.lifecycle, self.stops, self.ends):
             part()
         self.assertEqual(self.walked, {f"{y.upper()} {x}" for x in paths for y in paths[x]})
 
@@ -207,14 +207,21 @@ class Walk(unittest.TestCase):
 
     def apps(self) -> None:
         key = self.key = self.node.ctl("key", "add", "shop", "web", "--scope", "users", "rooms",
-                                       "act", "read", "import", "configure", "moderate")["key"]
+                                       "act", "read", "import", "configure", "moderate",
+                                       "audit")["key"]
         name = self.go(key, "PUT /v1/users/{name}", {"display_name": "Zoe", "directory": "shop"},
                        name="id:7")["name"]
         self.go(key, f"PUT {ROOM}", {"title": "bike", "members": [name, "ada"], "access": "open",
                                      "directory": "shop"}, room="key:order-17")
+        self.go(key, f"PUT {ROOM}/settings", {"title": "bike", "slow": 5}, room="key:order-17")
         zoe = f"{name}~" + self.go(key, "POST /v1/users/{name}/tokens", name=f"@{name}")["token"]
         room = self.go(zoe, "GET /v1/directory/rooms", prefix="bi")["rooms"][0]["room"]
         self.go(self.ada, f"GET {ROOM}", room=room)
+        room = self.go(zoe, "GET /v1/directory/open-rooms")["rooms"][0]["room"]
+        self.go(key, "POST /v1/viewer-tokens", {"rooms": [room]})
+        live = self.go(self.ada, "POST /v1/rooms", {"title": "t", "live": True, "members": ["bob"]})
+        self.go(self.ada, f"DELETE {ROOM}/live-messages/{{member}}", room=live["room"],
+                member="@bob")
         found = self.go(zoe, "GET /v1/directory/people", prefix="zo")["people"][0]["name"]
         self.go(self.ada, "GET /v1/people", names=found)
         self.go(key, "GET /v1/users/{name}/blocks", name=f"@{found}")
@@ -255,11 +262,25 @@ class Walk(unittest.TestCase):
         self.walked.add(f"POST {ROOM}/outsiders")
         self.go(self.key, "DELETE /v1/room-types/{type}", type="class")
         self.go(self.key, "DELETE /v1/rights-profiles/{profile}", profile="pupil")
+        self.go(self.key, "PUT /v1/tenants/{tenant}/deletion", {"after_days": 30}, tenant=north)
+        self.go(self.key, "DELETE /v1/tenants/{tenant}/deletion", tenant=north)
+        self.go(self.key, "GET /v1/audit-records")
         self.go(self.key, "DELETE /v1/tenants/{tenant}", tenant=north)
+        self.go(self.key, "POST /v1/tenants/{tenant}/erasure", tenant=north)
+        self.go(self.key, "GET /v1/tenants/{tenant}/deletion", tenant=north)
+
+    def settings(self) -> None:
+        self.go(self.key, "PUT /v1/settings", self.go(self.key, "GET /v1/settings"))
+        words = "/v1/settings/words/{action}"
+        for lines in b"darn", b"":
+            self.go(self.key, f"PUT {words}", lines, action="mask")
+            self.assertEqual(self.go(self.key, f"GET {words}", action="mask"), lines)
 
     def lifecycle(self) -> None:
         sent = self.go(self.node.account("gone"), f"POST {MESSAGES}", {"text": "bye"},
                        conversation="@bob")
+        self.go(self.key, "POST /v1/users/{name}/deactivate", name="@gone")
+        self.go(self.key, "POST /v1/users/{name}/reactivate", name="@gone")
         self.go(self.key, "GET /v1/users/{name}/export", name="@gone")
         self.go(self.key, "GET /v1/users/{name}/export/files/{sha256}", name="@bob",
                 sha256=hashlib.sha256(PICTURE).hexdigest())
@@ -267,6 +288,10 @@ class Walk(unittest.TestCase):
                 conversation=sent["conversation"])
         for method in "POST", "GET":
             self.go(self.key, f"{method} /v1/users/{{name}}/erasure", name="@gone")
+        self.go(self.key, "GET /v1/users/{name}/deletion", name="@gone")
+        for route in "POST {}/erasure", "GET {}/deletion":
+            self.go(self.key, route.format("/v1/conversations/{conversation}"),
+                    conversation=sent["conversation"])
 
     def cases(self) -> None:
         sent = self.go(self.ada, f"POST {MESSAGES}", {"text": "rude"}, conversation="@bob")
@@ -277,6 +302,7 @@ class Walk(unittest.TestCase):
         route = "/v1/conversations/{conversation}/cases/{seq}"
         self.go(self.key, f"GET {route}", **case)
         self.go(self.key, f"POST {route}/decision", {"decision": "dismissed"}, **case)
+        self.go(self.key, f"DELETE {route}", **case)
 
     def stops(self) -> None:
         with Stream(self.node) as writer:

@@ -3,7 +3,6 @@
 import json
 import os
 import pathlib
-import re
 import socket
 import subprocess
 import tempfile
@@ -97,7 +96,7 @@ class ProxiesTest(unittest.TestCase):
             with self.subTest(line):
                 missing = {x: y for x, y in self.through_nginx(line).items() if y}
                 self.assertEqual(set(missing), {what})
-                self.assertIn(re.split(r" \$|;", line)[0], missing[what])
+                self.assertIn(line.rstrip(";"), missing[what])
 
     def test_caddy_lets_everything_pass(self) -> None:
         text = (PROXIES / "Caddyfile").read_text(encoding="utf-8")

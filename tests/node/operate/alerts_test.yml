@@ -16,7 +16,9 @@ tests:
       - {series: 'parley_requests_refused_total{instance="a", reason="overloaded"}', values: '0+120x200'}
       - {series: 'parley_connections{instance="a"}', values: '95x200'}
       - {series: 'parley_connections_max{instance="a"}', values: '100x200'}
+      - {series: 'parley_jobs_stalled_seconds{instance="a", kind="erase"}', values: '0+60x200'}
       - {series: 'parley_certificate_expires_timestamp_seconds{instance="a", of="clients"}', values: '864000x200'}
+      - {series: 'parley_key_expires_timestamp_seconds{instance="a", of="api"}', values: '864000x200'}
       - {series: 'parley_groups_without_leader{instance="a"}', values: '0 2x200'}
       - {series: 'parley_elections_total{instance="a"}', values: '0+60x200'}
       - {series: 'parley_replica_lag_entries{instance="a"}', values: '0 5000x200'}
@@ -58,7 +60,9 @@ tests:
           - {labels: '{alertname="ParleyAnswersSlowly"}', value: 1}
           - {labels: '{alertname="ParleyOverloaded"}', value: 1}
           - {labels: '{alertname="ParleyFewFilesLeft"}', value: 1}
+          - {labels: '{alertname="ParleyJobStalled"}', value: 1}
           - {labels: '{alertname="ParleyCertificateEnds"}', value: 1}
+          - {labels: '{alertname="ParleyKeyExpires"}', value: 1}
           - {labels: '{alertname="ParleyWithoutLeader"}', value: 1}
           - {labels: '{alertname="ParleyElectionsFrequent"}', value: 1}
           - {labels: '{alertname="ParleyReplicaLags"}', value: 1}
@@ -111,3 +115,14 @@ tests:
         exp_samples:
           - {labels: '{alertname="ParleyBackupOld", instance="hourly"}', value: 1}
           - {labels: '{alertname="ParleyBackupOld", instance="future"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'parley_jobs_stalled_seconds{instance="a", kind="erase"}', values: '0+60x20 0x10'}
+      - {series: 'parley_jobs_stalled_seconds{instance="a", kind="wipe"}', values: '600x30'}
+    promql_expr_test:
+      - {eval_time: 15m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - expr: count by (alertname, kind) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="ParleyJobStalled", kind="erase"}', value: 1}
+      - {eval_time: 21m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}

@@ -155,9 +155,11 @@ class ThreeNodes(ClusterApp, Looking):
         self.assertEqual(len({x["reference"] for x in rows}), len(rows))
         self.assertLess(len({x["actor"] for x in rows}), len(rows))
 
+        # The replica of the shard map is listed as that of a 65th shard, and reports no state.
+        rows = [x for x in rows if (x["kind"], x["of"]) != ("replica", "shard 64")]
         # Other rooms, inboxes and sessions may end at any time.
         lasting = {x["kind"]: x for x in rows if x["name"] in ("bob", "ada,bob")
-                   or x["kind"] not in ("room", "inbox", "session")}
+                   or x["kind"] not in ("room", "inbox", "state_writer", "session")}
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             said = dict(zip(lasting, pool.map(
                 lambda x: insist(self.nodes[x["node"] % 3], "inspect", x["reference"]),

@@ -25,13 +25,14 @@ BIN = os.environ["PARLEY_BIN"]
 DOCS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../docs/monitoring")
 PATIENCE = 60
 
-# A node on its own has no groups, and this one neither certificates nor backups.
+# A node on its own has no groups, and this one no certificates, backups or expiring keys.
 ONLY_OF_OTHERS = {"parley_groups_led", "parley_groups_without_leader",
                   "parley_settings_differ", "parley_unfit_to_lead", "parley_elections_total",
                   "parley_replica_lag_entries", "parley_links_broken", "parley_clock_skew_seconds",
                   "parley_backup_last_timestamp_seconds",
                   "parley_backup_verified_timestamp_seconds", "parley_backup_lag_seconds",
                   "parley_certificate_expires_timestamp_seconds",
+                  "parley_key_expires_timestamp_seconds",
                   "parley_push_results_total", "parley_push_lanes_paused",
                   "parley_push_lanes_throttled"}
 

@@ -89,6 +89,17 @@ class Sessions(unittest.TestCase):
         self.node.ctl("renew", "key")
         self.assertEqual(self.node.operate("GET", "status", key=token).status, 401)
 
+    def test_a_viewer_lists_jobs_and_only_an_admin_repeats_erasures(self):
+        def status(role, method, path):
+            key = (data_of(self.node) / f"{role}.key").read_text().strip()
+            return self.node.operate(method, path, key=key).status
+
+        roles = "admin", "viewer", "moderator"
+        self.assertEqual([status(x, "GET", "jobs") for x in roles], [200, 200, 403])
+        # No restore waits for a review, so the admin gets 404.
+        self.assertEqual([status(x, "POST", "backups/review/repeat-erasures") for x in roles],
+                         [404, 403, 403])
+
     def test_a_page_under_another_name_gets_no_session(self):
         connection = http.client.HTTPConnection("127.0.0.1", self.node.monitoring)
         said = exchange(connection, "POST", "/v1/dashboard/session", {"code": self.code()},

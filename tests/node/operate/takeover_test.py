@@ -259,6 +259,8 @@ class GoingBack(Case):
         self.assertLess(self.log_in(node, "correct horse"), 300)
 
         self.assertFalse(node.ctl("backup", "review", "--revoke")["pending"])
+        self.assertEqual(metric(node, "parley_restore_unreviewed"), 1)  # Two erasures are undone.
+        node.ctl("backup", "review", "--accept")
         self.assertEqual(metric(node, "parley_restore_unreviewed"), 0)
         self.assertGreaterEqual(self.log_in(node, "correct horse"), 400)
         wait_for(lambda: not any(access()))  # Nodes cache credentials for some seconds.
@@ -328,6 +330,7 @@ class GoingBack(Case):
         room = succeed(original, "PUT", "/v1/rooms/key:a", {"title": "a"}, key).json["room"]
         put("unchanged", suspended=True)
         put("north")
+        put("west")
         put("west", delete_after_days=1)
         moment = self.ship(original, "early")
         set_scopes("send")

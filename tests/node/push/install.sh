@@ -7,10 +7,10 @@ cat pom.xml requirements.txt | cmp -s - "$place/.installed" && exit 0
 rm -rf "$place"
 mvn --quiet --batch-mode --strict-checksums -DoutputDirectory="$place/pushy" \
   org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies
-/usr/bin/python3 -m venv "$place/venv"
+../../../tools/python -m venv "$place/venv"
 "$place/venv/bin/pip" download --quiet --disable-pip-version-check --only-binary :all: --no-deps \
   --dest "$place/venv" -r requirements.txt
-/usr/bin/python3 -c '
+../../../tools/python -c '
 import sys, zipfile
 sys.stdout.buffer.write(zipfile.ZipFile(sys.argv[1]).read(sys.argv[2]))' "$place"/venv/*.whl \
   googleapiclient/discovery_cache/documents/fcm.v1.json >"$place/fcm.v1.json"

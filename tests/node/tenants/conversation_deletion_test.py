@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """A backend deletes a room or a direct chat permanently."""
+import concurrent.futures
 import unittest
 
 from additions_backend import in_seconds
@@ -76,6 +77,26 @@ class ConversationDeletion(OwnNode):
             self.assertEqual(self.texts(user.token, chat), ["again"])
         self.assertEqual(self.listed(self.customer.token)[chat]["unread"], 1)
 
+    def test_a_mute_outlasts_the_deletion_of_a_direct_chat_until_it_is_lifted(self):
+        def mutes_after_a_deletion(restarts=False):
+            self.delete(chat)
+            for user in users:
+                wait_for(lambda x=user: not self.listed(x.token))
+            if restarts:
+                self.restart()
+            self.send(self.agent.token, f"@{self.customer.name}", "again")
+            return [wait_for(lambda x=user: self.listed(x.token).get(chat))["muted_until"]
+                    for user in users]
+        users = self.agent, self.customer
+        chat, _ = self.fill(f"@{self.agent.name}")
+        for user in users:
+            wait_for(lambda x=user: chat in self.listed(x.token))
+        self.does(self.customer.token, f"PATCH conversations/{chat}", {"muted_until": "forever"})
+        self.assertEqual(mutes_after_a_deletion(), [0, "forever"])
+        self.assertEqual(mutes_after_a_deletion(restarts=True), [0, "forever"])
+        self.does(self.customer.token, f"PATCH conversations/{chat}", {"muted_until": 0})
+        self.assertEqual(mutes_after_a_deletion(), [0, 0])
+
     def test_a_repeat_with_the_same_key_keeps_the_later_messages_of_a_direct_chat(self):
         def delete(key):
             route = f"DELETE conversations/{chat}"
@@ -148,30 +169,27 @@ class ConversationDeletion(OwnNode):
         self.delete(room)
         self.assert_word_leaves_the_disk()
 
-    def test_a_deletion_that_waits_for_space_names_the_full_disk(self):
+    def test_a_deletion_finishes_on_a_full_disk(self):
         chat, _ = self.fill(f"@{self.agent.name}")
-        usual = self.node.options
         self.node.options += ("--disk-reserve", "1000000000")
         self.restart()
-        self.assertEqual(self.ask(self.desk, f"DELETE conversations/{chat}").status, 202)
-        wait_for(lambda: b"storage_full" in self.node.ask(
-            "GET", f"/v1/conversations/{chat}/messages", None, self.agent.token).bytes)
-        self.node.options = usual
-        self.restart()
         self.delete(chat)
+        wait_for(lambda: not self.listed(self.agent.token))
 
-    def test_a_key_that_joins_a_pending_deletion_keeps_later_messages_too(self):
+    def test_a_key_that_comes_during_or_after_a_deletion_keeps_later_messages_too(self):
         chat, _ = self.fill(f"@{self.agent.name}")
-        route, usual = f"DELETE conversations/{chat}", self.node.options
-        self.node.options += ("--disk-reserve", "1000000000")  # It keeps the deletion pending.
-        self.restart()
-        for key in "first", "second", "first":
-            self.does(self.desk, route, status=202, Idempotency_Key=key)
-        self.node.options = usual
+
+        def delete_with(key):
+            return self.ask(self.desk, f"DELETE conversations/{chat}", Idempotency_Key=key).status
+
+        keys = [f"click-{x}" for x in range(4)]
+        with concurrent.futures.ThreadPoolExecutor(len(keys)) as pool:
+            self.assertLessEqual(set(pool.map(delete_with, keys)), {202, 204})
+        wait_for(lambda: delete_with(keys[0]) == 204)
+        self.assertEqual(delete_with("afterwards"), 204)
         self.restart()
         self.send(self.agent.token, chat, "later")
-        for key in "first", "second":
-            self.does(self.desk, route, status=204, Idempotency_Key=key)
+        self.assertEqual({delete_with(x) for x in (*keys, "afterwards")}, {204})
         self.assertEqual(self.texts(self.agent.token, chat), ["later"])
 
     def test_only_a_backend_of_its_tenant_deletes(self):

@@ -8,7 +8,7 @@ from app_backend import BACKEND, Requests, Stream, User, add_key, unique
 from http_node import Answer, Node
 from webhook_receiver import wait_for
 
-BOUND_SCOPES = (*BACKEND, "import", "moderate")
+BOUND_SCOPES = (*BACKEND, "import", "moderate", "audit")
 ALL_SCOPES = (*BOUND_SCOPES, "configure")
 PICTURE = b"\x89PNG\r\n\x1a\n"
 SEQ = 4  # In each conversation of a `School`, this is a message of Bob with a file.

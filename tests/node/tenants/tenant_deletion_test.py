@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A deleted tenant leaves only a tombstone without its name, and takes nothing else with it."""
+"""A deleted tenant leaves only a tombstone and audit records, and takes nothing else with it."""
 import json
 import os
 import pathlib
@@ -13,7 +13,8 @@ from webhook_receiver import wait_for
 
 
 def with_tombstone(rows: dict[str, int]) -> dict[str, int]:
-    return {**rows, "C": rows.get("C", 0) + 1}
+    """Adds the tombstone (`C`) and the receipt (`0`) of a deleted tenant."""
+    return {**rows, **{x: rows.get(x, 0) + 1 for x in "C0"}}
 
 
 class Deletion(OwnNode):
@@ -42,6 +43,8 @@ class Deletion(OwnNode):
         """Outbox rows (`o`) and timers (`T`, `Y`) are work that is still to be done."""
         def look() -> dict[str, int]:
             found = self.rows()
+            found.pop("#", None)  # The hashes of deleted files expire.
+            found.pop("*", None)  # Audit records outlive their tenant.
             return found if found.keys().isdisjoint("oTY") else {}
         return wait_for(look, backs_off=True)
 

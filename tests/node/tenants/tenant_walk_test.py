@@ -14,8 +14,9 @@ import api_document
 import http_node
 from app_backend import LONG, Stream, numbers
 from tenant_backend import Key, OneNode, School, random_word, tenant_field, without
-from walk_table import (ALWAYS_ALIKE, BATCH, NAMELESS_REQUESTS, NAMELESS_ROUTES, NAMING_REQUESTS,
-                        NAMING_ROUTES, OF_ALL_TENANTS, Sample)
+from walk_table import (ALWAYS_ALIKE, ANSWER_WHEN_DONE, BATCH, NAMELESS_REQUESTS, NAMELESS_ROUTES,
+                        NAMING_REQUESTS, NAMING_ROUTES, OF_ALL_TENANTS, RECEIPTS, Sample)
+from webhook_receiver import wait_for
 
 Things = dict[str, list[str]]  # What each placeholder stands for.
 NAMING = NAMING_ROUTES + NAMING_REQUESTS
@@ -72,6 +73,14 @@ def comparable(answer: Any, named: dict[str, str]) -> str:
     return re.sub(r"u-[a-z2-7]{26}|[0-9a-f]{16,}", "THING", text)
 
 
+def is_accepted(answer: Any) -> bool:
+    return answer["status"] < 400 if "status" in answer else "error" not in answer
+
+
+def is_final(receipt: Any) -> bool:
+    return not re.search('"state": "(deleting|erasing|pending)"', json.dumps(receipt))
+
+
 class OutOfNamesError(Exception):
     """The asker has tried all the unknown names that an hour allows."""
 
@@ -107,16 +116,31 @@ class Asker:
             self.test.assertLess(time.time(), until, (sample, said))
             time.sleep(0.05)
 
-    def differences(self, sample: Sample, things: Things) -> list[str]:
-        """Compares the answers for the things with those for some that do not exist."""
-        result = []
+    def finished(self, sample: Sample, values: dict[str, str], said: Any) -> Any:
+        """Waits for the end of a deletion or an erasure, and returns what it has answered."""
+        what, body = sample
+        receipt = filled((RECEIPTS[what], body), values)
+        final = wait_for(lambda: is_final(x := self.ask(receipt)) and x)
+        if what == RECEIPTS[what]:
+            said = final
+        elif what in ANSWER_WHEN_DONE and said.get("status") != 204:
+            said = self.ask(filled(sample, values))
+        return without([said, final], "waits_for")  # It names the job's step at that moment.
+
+    def differences(self, sample: Sample, things: Things) -> Iterator[str]:
+        """Compares the answers for the things with those for some that do not exist.
+
+        An app's id or key is local to a tenant. So earlier samples have made a user or a room of
+        the asker's own for both, and deleting those takes time.
+        """
         for named in choices(sample, things):
-            absent = {x: altered(value) for x, value in named.items()}
-            one, other = (comparable(self.ask(filled(sample, self.ours | x)), x)
-                          for x in (named, absent))
+            both = named, {x: altered(value) for x, value in named.items()}
+            said = [self.ask(filled(sample, self.ours | x)) for x in both]
+            if sample[0] in RECEIPTS and all(map(is_accepted, said)):
+                said = [self.finished(sample, self.ours | x, y) for x, y in zip(both, said)]
+            one, other = map(comparable, said, both)
             if one != other:
-                result.append(f"{sample} with {named}\n  theirs: {one}\n  absent: {other}")
-        return result
+                yield f"{sample} with {named}\n  theirs: {one}\n  absent: {other}"
 
     def over_http(self, route: str, body: Any) -> Any:
         said = http_node.ask(self.connection, *target_of(route), body, self.token, **self.fields)
@@ -244,11 +268,28 @@ class Walk(OneNode):
             self.stream(own.bob.token)  # He is online.
             untold = {name_of(x[0]) for x in samples}
             for sample in samples:
-                if name_of(sample[0]) in untold and any(x.differences(sample, things)
+                if name_of(sample[0]) in untold and any(any(x.differences(sample, things))
                                                         for x in askers):
                     untold.remove(name_of(sample[0]))
             blind |= untold
         self.assertEqual(blind, ALWAYS_ALIKE)
+
+    def test_the_receipts_of_another_tenant_do_not_show(self) -> None:
+        key = self.tenant()
+        ada, room_key = self.user_in(key), f"hall-{random_word()}"
+        room = self.room_in(key, name=room_key)
+        things = {"at": [ada.id, f"@{ada.name}"], "user": [ada.name],
+                  "chat": [room, f"key:{room_key}"], "tenant": [key.tenant]}
+        own = self.school(self.tenant())
+        askers = self.as_bound_key(own), self.as_unbound_key(own)
+        samples = [x for x in NAMING if x[0] in RECEIPTS and name_of(x[0]) not in OF_ALL_TENANTS]
+        for route, state in ("DELETE {}", "deleted"), ("POST {}/erasure", "erased"):
+            for subject in f"users/{ada.id}", f"conversations/{room}":
+                self.does(key, route.format(subject))
+                wait_for(lambda x=subject, y=state:
+                         self.does(key, f"GET {x}/deletion")["state"] == y)
+            self.assertEqual([x for asker in askers for sample in samples
+                              for x in asker.differences(sample, things)], [])
 
     def test_names_of_another_tenant_use_up_the_unknown_names_of_an_hour(self) -> None:
         eve = self.user_in(self.tenant())

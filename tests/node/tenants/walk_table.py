@@ -81,7 +81,7 @@ NAMING_ROUTES: list[Sample] = [
           "GET users/tenant:$tenant%2Fid:$id", "GET presence?names=$user",
           "GET directory/people?prefix=$word", "GET directory/people?prefix=$word&directory=staff",
           "GET directory/rooms?prefix=$word", "GET directory/rooms?prefix=$word&directory=staff",
-          "GET conversations/$chat/messages?with=people",
+          "GET conversations/$chat/messages?with=people", "GET rooms/$room/members?prefix=$word",
           "GET conversations/$chat/messages?shared=true", "GET conversations/$chat/threads",
           "GET conversations/$chat/export", f"GET conversations/$chat/cases/{SEQ}",
           f"GET {MESSAGE}/delivery/$at",
@@ -121,13 +121,18 @@ NAMING_ROUTES: list[Sample] = [
     ("PUT conversations/$chat/read", {"seq": SEQ}),
     ("POST conversations/$chat/search", {"text": "$word"}),
     (f"POST conversations/$chat/cases/{SEQ}/decision", {"decision": "erased"}),
+    (f"DELETE conversations/$chat/cases/{SEQ}", None),
     *same("POST rooms", *NEW_ROOMS),
     *same("PUT rooms/key:k$counter", *NEW_ROOMS),
     ("PUT rooms/$room", {"title": "t"}),
+    *same("PUT rooms/key:k$counter/settings", *NEW_ROOMS),
+    ("PUT rooms/$room/settings", {"title": "t", "announcement": "a"}),
     *same("PATCH rooms/$room", {"title": "t"}, {"claim": True}, {"managed": True}),
     ("PATCH rooms/$own", {"owner": "$user"}),
     ("POST rooms/$room/members", {"members": ["$friend"]}),
     ("POST rooms/$own/members", {"members": ["$user"]}),
+    *about_members("DELETE", "live-messages"),
+    ("POST viewer-tokens", {"rooms": ["$room"]}),
     *about_members("PATCH", "members", {"role": "admin"}),
     *about_members("PUT", "requests"), *about_members("DELETE", "requests"),
     *about_members("DELETE", "members"),
@@ -145,13 +150,18 @@ NAMING_ROUTES: list[Sample] = [
     ("POST users/$at/sessions", {}),
     ("POST users/$at/tokens", {}),
     ("PUT users/$at", {"display_name": "changed"}),
+    *bare("POST users/$at/deactivate", "POST users/$at/reactivate"),
+    ("PUT tenants/$tenant/deletion", {"after_days": 30}),
+    *bare("DELETE tenants/$tenant/deletion"),
     ("POST notices/confirm", {"notices": [
         {"time": 1, "user_id": "$bob_id", "conversation": "$chat", "seq": SEQ}]}),
     *bare("DELETE rooms/$room/links/$link", "DELETE rooms/$own/links/$link",
           f"DELETE {MESSAGE}?for=me", f"DELETE {MESSAGE}", "PUT rooms/$room/members/me",
           "DELETE rooms/$room/members/me", "DELETE rooms/$room", "DELETE devices/$device",
-          "DELETE conversations/$chat", "DELETE users/$at", "POST users/$at/erasure",
-          "GET users/$at/erasure", "DELETE tenants/$tenant"),
+          "DELETE conversations/$chat", "GET conversations/$chat/deletion",
+          "POST conversations/$chat/erasure", "DELETE users/$at", "GET users/$at/deletion",
+          "POST users/$at/erasure", "GET users/$at/erasure", "DELETE tenants/$tenant",
+          "GET tenants/$tenant/deletion", "POST tenants/$tenant/erasure"),
     ("PUT tenants/$tenant", {"suspended": True}),
 ]
 
@@ -170,7 +180,9 @@ NAMING_REQUESTS: list[Sample] = [
           {"names": ["$user"], "conversation": "$own"}),
     *[(x, {"prefix": "$word", **more}) for x in ("find_people", "find_rooms")
       for more in ({}, {"directory": "staff"})],
-    *[in_chat(x) for x in ("history", "typing", "export_page", "key_log", "threads")],
+    *[in_chat(x) for x in ("history", "typing", "export_page", "key_log", "threads", "watch",
+                           "unwatch")],
+    ("issue_viewer_token", {"rooms": ["$room"]}), *with_members("clear_live"),
     *[in_chat(x, seq=SEQ) for x in ("read", "versions", "get_file", "keep_file", "readers",
                                     "reactions", "get_case")],
     *[in_room(x) for x in ("members", "get_room", "room_log", "links")],
@@ -197,7 +209,7 @@ NAMING_REQUESTS: list[Sample] = [
     in_room("pin", seq=SEQ, pinned=True),
     ("set_disappearing", {"to": "$chat", "seconds": 86400}),
     ("commit", {"to": "$chat", "base": 0, "head": 0}),
-    in_chat("decide_case", seq=SEQ, decision="erased"),
+    in_chat("decide_case", seq=SEQ, decision="erased"), in_chat("delete_case", seq=SEQ),
     *same("create_room", *NEW_ROOMS, {"title": "t", "key": "$key"}),
     in_room("change_room", title="t"),
     ("change_room", {"room": "$own", "owner": "$user"}),
@@ -217,17 +229,36 @@ NAMING_REQUESTS: list[Sample] = [
     ("put_user", {"name": "$user", "display_name": "changed", "changes": {"display_name": True}}),
     ("confirm_notices", {"notices": [
         {"time": 1, "user_id": "$bob_id", "conversation": "$chat", "seq": SEQ}]}),
+    ("deactivate_user", {"name": "$user"}), ("reactivate_user", {"name": "$user"}),
+    ("schedule_tenant_deletion", {"tenant": "$tenant", "after_days": 30}),
+    ("cancel_tenant_deletion", {"tenant": "$tenant"}),
     in_chat("hide", seqs=[SEQ]),
     in_chat("revise", target=SEQ, change="recall"),
     in_room("join"), in_room("leave"), in_room("change_room", dissolve=True),
     ("revoke", {"devices": ["$device"]}),
-    in_chat("delete_conversation"),
+    in_chat("delete_conversation"), in_chat("get_conversation_deletion"),
+    in_chat("erase_conversation"),
     *[(x, {"name": "$user"})
-      for x in ("export_user", "close_account", "erase_user", "get_erasure")],
+      for x in ("export_user", "close_account", "get_user_deletion", "erase_user", "get_erasure")],
     ("usage", {"tenant": "$tenant"}), ("put_quotas", {"tenant": "$tenant", "max_users": 1000}),
-    ("delete_tenant", {"tenant": "$tenant"}),
+    *[(x, {"tenant": "$tenant"}) for x in ("delete_tenant", "get_tenant_deletion", "erase_tenant")],
     ("put_tenant", {"tenant": "$tenant", "suspended": True}),
 ]
+
+# These begin or show work that continues after the answer. Each has the route or request of its
+# receipt, which takes the same body.
+RECEIPTS = {
+    **{x.format(subject): f"GET {subject}/deletion"
+       for subject in ("conversations/$chat", "users/$at", "tenants/$tenant")
+       for x in ("DELETE {}", "POST {}/erasure", "GET {}/deletion")},
+    "GET users/$at/erasure": "GET users/$at/erasure",
+    **{x: requests[-1] for requests in (
+        ("delete_conversation", "erase_conversation", "get_conversation_deletion"),
+        ("close_account", "erase_user", "get_user_deletion"), ("get_erasure",),
+        ("delete_tenant", "erase_tenant", "get_tenant_deletion")) for x in requests}}
+
+# Whether these answer "done" or "it continues" depends on the time that the deletion takes.
+ANSWER_WHEN_DONE = {"DELETE conversations/$chat", "delete_conversation"}
 
 # These name nothing that can belong to another tenant. Paths without /v1 begin with a slash.
 NAMELESS_ROUTES: list[Sample] = [
@@ -238,7 +269,8 @@ NAMELESS_ROUTES: list[Sample] = [
         "devices", "me/online-times", "me/push", "me/privacy", "invitations", "me/reports",
         "contacts", "conversations?with=people", "conversations/$own/messages?with=people,data",
         "users", "rooms", "chats", "notices", "tenants", "rights", "words/refuse", "threads",
-        "cases?decided=true&with=people"))),
+        "directory/open-rooms", "directory/open-rooms?directory=staff",
+        "audit-records", "cases?decided=true&with=people", "settings", "settings/words/refuse"))),
     ("POST users", {"name": "new$counter", "password": "correct horse"}),
     ("PUT me/push", {"app": "ios", "token": "0a1b"}),
     ("DELETE me/push", None),
@@ -249,6 +281,8 @@ NAMELESS_ROUTES: list[Sample] = [
     ("PUT files", b"some bytes"),
     ("POST broadcasts", TEXT),
     ("PUT words/refuse", b"nonsense"),
+    ("PUT settings", {}),
+    ("PUT settings/words/refuse", b""),
     ("PUT room-types/walk", {}),
     ("DELETE room-types/walk", None),
     ("PUT rights-profiles/walk", {}),
@@ -261,7 +295,8 @@ NAMELESS_REQUESTS: list[Sample] = [
     *[(x, {}) for x in ("ping", "pong", "conversations", "contacts", "devices", "notices",
                         "accounts", "rooms", "chats", "privacy", "invitations", "reports", "push",
                         "set_quiet_hours", "tenants", "rights", "cases", "unread_threads",
-                        "read_all")],
+                        "read_all", "audit_records", "browse_rooms", "settings", "put_settings")],
+    ("browse_rooms", {"directory": "staff"}),
     ("register", {"name": "new$counter", "password": "correct horse"}),
     ("set_presence", {"state": "active"}),
     ("set_privacy", {"mention": "everybody"}),
@@ -271,6 +306,8 @@ NAMELESS_REQUESTS: list[Sample] = [
     ("broadcast", TEXT),
     ("words", {"action": "refuse"}),
     ("put_words", {"action": "refuse", "lines": "nonsense"}),
+    ("app_words", {"action": "refuse"}),
+    ("put_app_words", {"action": "refuse", "lines": ""}),
     ("put_room_type", {"type": "walk"}),
     ("delete_room_type", {"type": "walk"}),
     ("put_profile", {"profile": "walk"}),
@@ -282,9 +319,13 @@ NAMELESS_REQUESTS: list[Sample] = [
 # These concern all tenants, so an unbound key may see a difference. No other asker may.
 OF_ALL_TENANTS = {"putTenant", "getTenant", "deleteTenant", "pullFeed", "settleFeed", "listNotices",
                   "confirmNotices", "put_tenant", "get_tenant", "delete_tenant", "pull", "settle",
-                  "notices", "confirm_notices", "getUsage", "putQuotas", "usage", "put_quotas"}
+                  "notices", "confirm_notices", "getUsage", "putQuotas", "usage", "put_quotas",
+                  "eraseTenant", "getTenantDeletion", "erase_tenant", "get_tenant_deletion",
+                  "scheduleTenantDeletion", "cancelTenantDeletion", "schedule_tenant_deletion",
+                  "cancel_tenant_deletion", "listAuditRecords", "audit_records"}
 
 # These answer a school's own backend and users alike, whether the thing exists or not.
 ALWAYS_ALIKE = {"findNodes", "logIn", "changeOwnProfile", "settleFeed", "confirmNotices",
-                "revokeDevice", "hello", "login", "quiet_login", "prove", "resolve", "ack",
-                "set_profile", "settle", "confirm_notices", "revoke"}
+                "revokeDevice", "hello", "login", "quiet_login", "prove", "ack",
+                "set_profile", "settle", "confirm_notices", "revoke", "unwatch",
+                "issueViewerToken", "issue_viewer_token"}

@@ -27,6 +27,13 @@ BOOST_AUTO_TEST_CASE(nobody_can_forge_a_line_or_steer_a_terminal) {
   BOOST_TEST(quoted("\xff\x41") == R"("\ufffdA")");
 }
 
+BOOST_AUTO_TEST_CASE(nobody_can_reorder_a_line) {
+  BOOST_TEST(quoted("x\xe2\x80\xaey\xe2\x80\xacz") == R"("x\u202ey\u202cz")");
+  BOOST_TEST(quoted("\xe2\x81\xa7x\xe2\x81\xa9") == R"("\u2067x\u2069")");
+  BOOST_TEST(quoted("\xd8\x9cx\xe2\x80\x8fy") == R"("\u061cx\u200fy")");
+  BOOST_TEST(quoted("\u0628\u2026\u202f") == "\"\u0628\u2026\u202f\"");
+}
+
 BOOST_AUTO_TEST_CASE(a_line_becomes_an_object_in_which_numbers_stay_numbers) {
   BOOST_TEST(as_json(R"(event=x count=3 share=0.5 done=true user=ada name="17" text="a \"b\" c")")
              == R"({"event":"x","count":3,"share":0.5,"done":true,"user":"ada","name":"17",)"

@@ -245,8 +245,9 @@ void cluster_node::answer(writer_id to, std::variant<rows, committed> what) {
     constexpr auto are_rows = std::is_same_v<std::decay_t<decltype(x)>, rows>;
     if constexpr (std::is_same_v<who_type, shard_id>) {
       if constexpr (are_rows)
-        shards_.at(who).step(
-          [&x, keep = shards_.at(who).rules.keep](auto& shard) { shard.take(x, keep, false); });
+        shards_.at(who).step([&x, &rules = shards_.at(who).rules](auto& shard) {
+          shard.take(x, rules.keep, rules.format);
+        });
     } else if constexpr (std::is_same_v<who_type, remote_read>) {
       if constexpr (are_rows) {
         owners_.erase(to);

@@ -133,8 +133,8 @@ public:
   struct part_taker {};
 
   /// Who appends or loads in the name of a writer.
-  using owner = std::variant<simulated_room, simulated_inbox, simulated_relay_ptr, shard_id,
-                             remote_read, map_keeper, part_taker>;
+  using owner = std::variant<simulated_room, simulated_inbox, simulated_keeper, simulated_relay_ptr,
+                             shard_id, remote_read, map_keeper, part_taker>;
 
   void own(writer_id writer, owner x) {
     owners_.emplace(writer, std::move(x));

@@ -1,5 +1,6 @@
 #include "tests/simulation/node/simulated_node.hpp"
 
+#include "actors/core/jobs/purge_search.hpp"
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -55,9 +56,13 @@ void simulated_node::start_node() {
     auto& at = shards_.try_emplace(id, *this, id, self).first->second;
     at.rules = rules_;
     at.settings = settings_;
+    at.meters = meters_.get();
     at.reader = next_writer();
     own(at.reader, id);
-    at.step([this](auto& shard) { shard.follow(self, epoch_); });
+    at.step([this](auto& shard) {
+      shard.follow(self, epoch_);
+      shard.follow_search(rules_.backfill_level());
+    });
   }
   if (files_)
     start_files();
@@ -77,7 +82,9 @@ void simulated_node::start_files() {
 void simulated_node::crash_node() {
   ++counts["crash-node"];
   disk_.crash();
-  disk_.drain();
+  rules_.writes_fail ? disk_.fill() : disk_.drain();
+  if (meters_)
+    meters_ = std::make_unique<meters>();
   full_until_ = {};
   queue_.clear();
   timers_.clear();
@@ -96,6 +103,59 @@ void simulated_node::restart(const room_rules& rules, faults what) {
   faults_ = what;
   files_.reset();
   crash_node();
+}
+
+void simulated_node::list_jobs() {
+  meters_ = std::make_unique<meters>();
+  crash_node();
+}
+
+void simulated_node::keep_disk_full(bool yes) {
+  yes ? disk_.fill() : disk_.drain();
+  full_until_ = {};
+  rules_.writes_fail = yes;
+  for (auto& [id, x] : shards_)
+    x.rules.writes_fail = yes;
+}
+
+/// The new leader has a prefix of what the old one has appended.
+void simulated_node::change_leaders() {
+  journal_.resize(dice_() % (journal_.size() + 1));
+  write_batch();
+  for (auto& [writer, x] : owners_)
+    refused_.insert(writer);
+  ++epoch_;
+  for (auto& [id, x] : shards_) {
+    x.step([this](auto& shard) {
+      shard.follow(self, epoch_);
+      shard.follow_search(rules_.backfill_level());
+    });
+    if (meters_)
+      meters_->jobs.remove(id);
+  }
+}
+
+/// Does what actors/storage/erasure_rounds.cpp does for one subject.
+void simulated_node::purge(const erasure_job& x) {
+  core::purge_search search;
+  search.look_for(x);
+  for (auto queries = search.queries(); !queries.empty(); queries = search.queries()) {
+    std::vector<std::vector<row>> results;
+    for (auto& query : queries)
+      (void)run_query(disk_, query, results.emplace_back());
+    search.take(results);
+  }
+  auto& found = search.of(x.subject);
+  if (found.busy)
+    return;
+  disk_.compact();
+  job_news purged{{}, {x.reply, {}, x.step, found.retained, found.holders}};
+  actions out;
+  if (x.reply == record::job_order::verb::conversation_purged)
+    out.rooms.push_back({same_bits<conversation_id>(x.subject), std::move(purged)});
+  else
+    out.inboxes.push_back({x.subject, std::move(purged)});
+  carry({'P', 0, 0}, {}, std::move(out));
 }
 
 void simulated_node::push_with(push_settings settings, provider send) {
@@ -134,6 +194,9 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
       for (auto& query : x.queries)
         if (!run_query(disk_, query, found.results.emplace_back()).ok())
           found.code = ec::storage_failed;
+      for (auto& result : found.results)
+        for (auto& row : result)
+          bytes_read += row.value.size_bytes();
       answer(history, as, std::move(found));
     });
   for (auto& x : what.parcels)
@@ -141,6 +204,8 @@ void simulated_node::carry(name from, writer_id as, actions&& what) {
          [this, x = std::move(x)]() mutable { sessions_.deliver(std::move(x)); });
   for (auto& x : what.files)
     files_->take(from, std::move(x));
+  for (auto& x : what.erasures)
+    hand(from, {'P', 0, 0}, [this, x = std::move(x)] { purge(x); });
   for (auto& x : what.outcomes)
     hand(from, {'A', 0, 0}, [this, x] { std::exchange(orders_.at(x.ticket), {})(x); });
   for (auto& x : what.pushes)
@@ -195,10 +260,11 @@ void simulated_node::forward_all(name from, std::vector<Mail>& mail) {
 void simulated_node::write_batch() {
   struct progress {
     uint64_t upto = 0;
-    bool droppable = true;
+    bool needs_room = false;
     bool awaited = false;
   };
   std::vector<effect> batch;
+  std::vector<writer_id> written_by;
   std::map<writer_id, progress> writers;
   for (auto& x : std::exchange(journal_, {})) {
     if (refused_.contains(x.writer)) {
@@ -212,15 +278,19 @@ void simulated_node::write_batch() {
     auto& at = writers[x.writer];
     at.upto = x.number;
     at.awaited = at.awaited || !x.lazy;
-    at.droppable = at.droppable && (x.droppable || x.what.empty());
+    at.needs_room = at.needs_room || !(x.droppable || x.what.empty() || x.what.frees);
+    written_by.push_back(x.writer);
     batch.push_back(std::move(x.what));
   }
   if (batch.empty())
     return;
   auto code = disk_.write(batch).code;
   note_writes_fail(code == ec::storage_full);
+  for (size_t i = 0; i < batch.size() && code == ec::storage_full; ++i)
+    if (batch[i].frees && !writers[written_by[i]].needs_room)
+      (void)disk_.write({&batch[i], 1}, store::space::reserve);
   for (auto& [writer, at] : writers) {
-    auto done = code == ec::none || (code == ec::storage_full && at.droppable);
+    auto done = code == ec::none || (code == ec::storage_full && !at.needs_room);
     if (!done)
       refused_.insert(writer);
     if (at.awaited)
@@ -257,7 +327,8 @@ void simulated_node::answer(name from, writer_id to, Event&& what) {
         if constexpr (!std::is_same_v<decltype(who), shard_id>)
           shards_.at(home_of(*who)).answer(who, std::move(what));
         else if constexpr (std::is_same_v<std::decay_t<Event>, rows>)
-          shards_.at(who).step([this, &what](auto& x) { x.take(what, rules_.keep, false); });
+          shards_.at(who).step(
+            [this, &what](auto& x) { x.take(what, rules_.keep, rules_.format); });
       },
       at->second);
   });
@@ -361,6 +432,8 @@ void simulated_node::crash_actor() {
       all.emplace_back(shard_of((*room)->id), writer);
     else if (auto inbox = std::get_if<simulated_inbox>(&x); inbox != nullptr && !rooms)
       all.emplace_back(shard_of((*inbox)->id), writer);
+    else if (auto keeper = std::get_if<simulated_keeper>(&x); keeper != nullptr && !rooms)
+      all.emplace_back(shard_of((*keeper)->id), writer);
   if (all.empty())
     return;
   ++counts[rooms ? "crash-room" : "crash-inbox"];

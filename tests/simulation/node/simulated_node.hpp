@@ -10,6 +10,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <random>
 #include <set>
@@ -66,6 +67,22 @@ public:
   /// As an operator who has changed options. The files go: sweeping them for hours is costly.
   void restart(const room_rules& rules, faults what);
 
+  /// Restarts with a board of the running jobs.
+  void list_jobs();
+
+  const core::job_board& jobs() const {
+    return meters_->jobs;
+  }
+
+  /// A restart does not change it.
+  void keep_disk_full(bool yes);
+
+  /// Each shard gets a new term. Sessions, and mail that is on its way, stay.
+  void change_leaders();
+
+  /// Everything dies but the disk.
+  void crash_node();
+
   /// Takes the place of the notifier. It calls the function with the result, now or later.
   using provider = std::function<void(const push_job&, std::function<void(push_result)>)>;
 
@@ -102,6 +119,7 @@ public:
 
   /// How often each fault happened.
   std::map<std::string, unsigned> counts;
+  size_t bytes_read = 0;
 
   // What simulated_shard asks of its node.
   void hand(name from, name to, std::function<void()> what);
@@ -119,7 +137,8 @@ public:
   }
 
   /// Somebody whom the journal and history answer.
-  using owner = std::variant<simulated_room, simulated_inbox, simulated_relay_ptr, shard_id>;
+  using owner =
+    std::variant<simulated_room, simulated_inbox, simulated_keeper, simulated_relay_ptr, shard_id>;
 
   void own(writer_id writer, owner x) {
     owners_.emplace(writer, std::move(x));
@@ -147,7 +166,7 @@ private:
 
   void start_node();
   void start_files();
-  void crash_node();
+  void purge(const erasure_job& x);
   void tick_sessions();
 
   /// Hands mail to its shard, as actors/carry.hpp does.
@@ -170,6 +189,7 @@ private:
   memory_store disk_;
   room_rules rules_{.format = record::format_version};
   settings_ptr settings_;
+  std::unique_ptr<meters> meters_;
   provider provider_;
   faults faults_;
   std::mt19937_64 dice_;

@@ -288,8 +288,14 @@ void add_backup_commands(CLI::App& to, options& out) {
     "review", "Lists the revocations and erasures that a restore to an earlier moment has undone");
   auto revoke = review->fallthrough()->add_flag(
     "--revoke", words->revoke, "Revokes the listed keys, passwords and devices again");
-  review->add_flag("--accept", words->accept, "Keeps that access, and ends the alert")
-    ->excludes(revoke);
+  auto repeat = review->add_flag("--repeat-erasures", words->repeat_erasures,
+                                 "Like --revoke, and deletes the listed data again for good");
+  review->add_flag("--yes", words->yes, "Skips the confirmation prompt of --repeat-erasures");
+  review
+    ->add_flag("--accept", words->accept,
+               "Keeps the access and the data that are listed, and ends the alert")
+    ->excludes(revoke)
+    ->excludes(repeat);
   review->callback([&out, words] {
     out.job = [words](const options& how) { return review_restore(how, *words); };
   });

@@ -28,6 +28,7 @@ struct backup_words {
   bool continuous = false;
   bool revoke = false;
   bool accept = false;
+  bool repeat_erasures = false;
   uint64_t every = 0; ///< Seconds.
   time_us before = 0;
   time_us moment = 0;

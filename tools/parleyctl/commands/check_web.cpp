@@ -58,8 +58,8 @@ private:
   static std::string foreign(const probe_result& x) {
     if (x.status == 200)
       return {};
-    return "the node treats its own pages as cross-origin: the proxy must pass Host (nginx: "
-           "proxy_set_header Host $host;)";
+    return "the node treats its own pages as cross-origin: the proxy must pass Host with its "
+           "port (nginx: proxy_set_header Host $http_host;)";
   }
 
   std::string upgraded() {

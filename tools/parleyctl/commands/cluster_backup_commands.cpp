@@ -7,6 +7,7 @@
 #include "persistence/data_key.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "schema/id_text.hpp"
+#include "schema/identity.hpp"
 #include "schema/json/admin.hpp"
 #include "schema/limits/backups.hpp"
 #include "schema/text/utc.hpp"
@@ -210,6 +211,15 @@ bool has_cancelled(const admin::reply_body& x) {
   return found != nullptr && flag_in(*found, "cancelled");
 }
 
+/// The node has only hidden the messages and files of a review.
+void purge_repeated(patient_connection& node, const facts& review) {
+  node.wait_for({random_number() | 1});
+  if (auto undone = find_fact(review, "undone"))
+    for (auto& finding : undone->facts)
+      if (auto hash = from_hex(text_in(finding.facts, "sha256")); hash && !hash->empty())
+        node.wait_for({random_number() | 1, *hash});
+}
+
 } // namespace
 
 bool names_cluster_backups(const backup_words& words) {
@@ -374,34 +384,51 @@ int cancel_backups(const options& how) {
 int review_restore(const options& how, const backup_words& words) {
   using verb = admin::cluster_backup::verb;
   patient_connection node{how};
-  auto look = [&node] {
+  auto look = [&node](bool with_erasures) {
     auto known = node.ask(admin::ask_backups{});
     auto found = find_fact(known, "review");
+    if (found == nullptr && with_erasures)
+      found = find_fact(known, "erasure-review");
     return found != nullptr ? found->facts : facts{};
   };
-  auto review = look();
-  for (; find_fact(review, "reading") != nullptr; review = look())
+  auto review = look(true);
+  for (; find_fact(review, "reading") != nullptr; review = look(true))
     std::this_thread::sleep_for(limits::takeover_noticed_within);
-  auto is_pending = !review.empty();
-  if (is_pending && (words.revoke || words.accept)) {
-    auto decision = words.revoke ? verb::revoke_access : verb::keep_access;
+  auto ends_all = words.accept || words.repeat_erasures;
+  if (!review.empty() && (words.revoke || ends_all)) {
+    if (words.repeat_erasures)
+      confirm(facts_lines(review, width())
+                + "This revokes the listed access, and deletes the listed users, conversations,"
+                  " tenants, messages and files for good, with what was added to them since.\n",
+              words.yes);
+    auto decision = words.repeat_erasures ? verb::repeat_erasures
+                    : words.revoke        ? verb::revoke_access
+                                          : verb::keep_access;
     std::string key;
     or_fail(read_admin_key(how, key));
     auto said = admin_connection{how, key}.ask(admin::cluster_backup{decision});
     if (said.status != done)
       return fail(said.status, said.text);
-    for (facts state; !(state = look()).empty();
+    for (facts state; !(state = look(ends_all)).empty();
          std::this_thread::sleep_for(limits::takeover_noticed_within))
       if (auto why = text_in(state, "failure"); !why.empty())
         return fail(failed, why + "; run this command again");
+    if (words.repeat_erasures)
+      purge_repeated(node, review);
     std::erase_if(review, [](const fact& x) { return x.name == "failure"; });
-    review.emplace_back("revoked", words.revoke);
-    is_pending = false;
+    review.emplace_back("revoked", !words.accept);
   }
+  auto is_pending = !look(false).empty();
+  auto has_erasures = !is_pending && !look(true).empty();
   if (is_pending)
-    warn("give --revoke to end the revocable access again, or --accept to keep it; repeat erasures"
-         " yourself");
+    warn("give --revoke to end the revocable access again, --repeat-erasures to also delete the"
+         " erased data again, or --accept to keep both");
+  else if (has_erasures)
+    warn("erased data is still back: give --repeat-erasures to delete it again, or --accept to keep"
+         " it");
   review.emplace_back("pending", is_pending);
+  if (has_erasures)
+    review.emplace_back("erasures-pending", true);
   return show_facts(how, review);
 }
 

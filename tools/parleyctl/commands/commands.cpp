@@ -10,6 +10,8 @@
 #include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/ask.hpp"
 #include "tools/parleyctl/commands/inspect_actor.hpp"
+#include "tools/parleyctl/commands/job_commands.hpp"
+#include "tools/parleyctl/commands/paged_commands.hpp"
 #include "tools/parleyctl/console.hpp"
 #include "tools/parleyctl/names.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
@@ -233,6 +235,9 @@ void commands::add_actors(CLI::App& app) {
     ->capture_default_str();
   add(app, "stalls", "Lists the latest actor steps, I/O turns and syncs that took over 100 ms",
       [this] { out_.question = admin::list_entries{admin::list_entries::kind::stalls}; });
+  add(app, "jobs", "Lists the deletions, erasures and backfills that are running, on all nodes",
+      [this] { out_.job = list_jobs; });
+  add_audit_command(app, out_);
 }
 
 void commands::add_inspect(CLI::App& app) {
@@ -414,7 +419,13 @@ void commands::add_keys(CLI::App& app) {
         1 << (std::find(scope::names.begin(), scope::names.end(), x) - scope::names.begin()));
     if (!said_.tenant.empty())
       require_tenants(out_);
-    return add_key{{}, said_.other, all, said_.tenant};
+    if (said_.expires != 0)
+      require_key_expiry(out_);
+    return add_key{.user = {},
+                   .name = said_.other,
+                   .allows = all,
+                   .tenant = said_.tenant,
+                   .expires = said_.expires};
   });
   add_key_option(*ask_first(made, out_, warn_of_replacing_key));
   made
@@ -423,6 +434,10 @@ void commands::add_keys(CLI::App& app) {
     ->required()
     ->check(CLI::IsMember(std::vector<std::string>{scope::names.begin(), scope::names.end()}));
   add_tenant(*made, said_.tenant, "Binds the service and all of its keys to this tenant");
+  add_moment(*made, "--expires", said_.expires, true,
+             "When the key expires, such as 90d or 2027-06-30; by default never");
+  add(*keys, "list", "Lists all API keys with their last use and expiry",
+      [this] { out_.job = list_keys; });
   add_key_option(*add_to_user(*keys, "remove", "Revokes an API key",
                               [this] { return remove_key{said_.other}; }));
 }

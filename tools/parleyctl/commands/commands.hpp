@@ -32,6 +32,7 @@ private:
     uint64_t to = 0;
     uint64_t followed = 600; ///< Seconds.
     uint64_t locked = 0;     ///< Seconds; 0: for good.
+    time_us expires = 0;
     uint32_t limit = 20;
     uint32_t every = 1;
     double list_over = 1; ///< Seconds in which messages are counted.

@@ -100,7 +100,8 @@ int run_erase(const options& how, const erase_words& words, erase_plan plan) {
   auto cases = cases_with_copies(node, plan.order);
   if (!words.hide_only) {
     auto file = std::get_if<erase_file>(&plan.order.what);
-    result = node.wait_for({random_number() | 1, file != nullptr ? file->hash : ""});
+    result = node.wait_for(
+      {random_number() | 1, file != nullptr ? file->hash : "", subject_of(plan.order.to)});
   }
   if (!how.json)
     return print((words.hide_only ? "" : purge_lines(result)) + evidence_lines(cases));

@@ -2,7 +2,9 @@
 
 #include "persistence/secrets.hpp"
 #include "schema/limits/operators.hpp"
+#include "tools/parleyctl/arguments.hpp"
 #include "tools/parleyctl/console.hpp"
+#include "tools/parleyctl/names.hpp"
 #include "tools/parleyctl/patient_connection.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
@@ -25,13 +27,15 @@ struct operator_words {
   std::string name;
   std::string role;
   std::filesystem::path key_file;
+  time_us expires = 0;
 };
 
 admin::request_body change_operator(change_operations::verb what, const operator_words& words) {
   auto& roles = operator_role_names;
   auto role = words.role.empty() ? 0 : std::ranges::find(roles, words.role) - roles.begin();
-  return admin::give_command{
-    admin::every_shard{}, change_operations{what, {words.name, static_cast<operator_role>(role)}}};
+  operator_key key{
+    .name = words.name, .role = static_cast<operator_role>(role), .expires = words.expires};
+  return admin::give_command{admin::every_shard{}, change_operations{what, key}};
 }
 
 /// Removes an operator whose key could not be saved, and returns what became of it.
@@ -74,6 +78,8 @@ int add_operator(const options& how, const operator_words& words) {
   auto& file = words.key_file;
   if (std::error_code ignored; std::filesystem::exists(file, ignored))
     return fail(failed, file.string() + " exists; name a new file (--save)");
+  if (words.expires != 0)
+    require_key_expiry(how);
   auto made =
     patient_connection{how}.ask(change_operator(change_operations::verb::add_operator, words));
   if (!file.empty()) {
@@ -139,6 +145,8 @@ void add_operator_commands(CLI::App& to, options& out) {
     ->required()
     ->check(CLI::IsMember(
       std::vector<std::string>{operator_role_names.begin(), operator_role_names.end()}));
+  add_moment(*made, "--expires", words->expires, true,
+             "When the key expires, such as 90d or 2027-06-30; by default never");
   made->add_option("--save", words->key_file, "Writes the key into a new file, for --key-file")
     ->type_name("FILE")
     ->check([](const std::string& name) { return name.empty() ? "the file needs a name" : ""; });
@@ -148,7 +156,8 @@ void add_operator_commands(CLI::App& to, options& out) {
       })
     ->add_option("NAME", words->name, "Name, as shown by `operator list`")
     ->required();
-  add("list", "Lists operators and their roles", [&out] { out.question = admin::ask_operators{}; });
+  add("list", "Lists operators with their roles, last use and expiry",
+      [&out] { out.question = admin::ask_operators{}; });
 
   auto only_prints = std::make_shared<bool>();
   to.add_subcommand("dashboard", "Opens the dashboard in a browser, with the rights of this key")

@@ -121,7 +121,7 @@ private:
     auto picture = account ? avatar_file(account->profile.avatar) : std::nullopt;
     if (!picture || picture->hash != file.hash)
       return;
-    account->profile.avatar.clear();
+    account->profile.set_avatar({}, false);
     x_.rows.put(keys::account(keeper), *account);
   }
 

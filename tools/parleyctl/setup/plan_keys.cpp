@@ -3,7 +3,10 @@
 #include "schema/admin/operator_names.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/json/times.hpp"
 #include "schema/limits/logins.hpp"
+#include "tools/parleyctl/arguments.hpp"
+#include "tools/parleyctl/names.hpp"
 #include "tools/parleyctl/render/render_facts.hpp"
 
 #include <map>
@@ -18,6 +21,7 @@ namespace {
 struct known_key {
   std::string scopes;
   std::string fingerprint;
+  time_us expires = 0;
 };
 
 struct known_service {
@@ -39,6 +43,8 @@ add_key read_key(table& in, bool stand_ins) {
     x.allows |= static_cast<scopes>(1 << (at - scope::names.begin()));
   }
   x.tenant = in.text("tenant");
+  if (auto expires = in.text("expires"); in.has("expires"))
+    in.refuse_if(wire::read_moment(expires, x.expires), "expires");
   if (auto found = in.outside("secret", stand_ins)) {
     auto start = std::string{api_key_mark} + x.user + "~";
     x.token =
@@ -58,6 +64,12 @@ add_key read_key(table& in, bool stand_ins) {
   return x;
 }
 
+/// Nodes before 0.6.0 do not have the fact.
+time_us expiry_of(const fact& key) {
+  auto expires = find_fact(key.facts, "expires");
+  return expires != nullptr ? std::get<fact::moment>(expires->value).at : 0;
+}
+
 /// A service that does not exist yet gets the tenant of its first key.
 known_service service_at_node(const table& in, const add_key& first, plan& of) {
   auto said = of.node.try_asking(admin::give_command{first.user, inspect_state{}});
@@ -71,7 +83,7 @@ known_service service_at_node(const table& in, const add_key& first, plan& of) {
   known_service result{text_in(*found, "tenant")};
   for (auto& key : find_fact(*found, "keys")->facts)
     result.keys[in_words(key.value)] = {text_in(key.facts, "scopes"),
-                                        text_in(key.facts, "fingerprint")};
+                                        text_in(key.facts, "fingerprint"), expiry_of(key)};
   return result;
 }
 
@@ -94,8 +106,14 @@ void plan_key(const table& in, add_key x, known_service& service, plan& out) {
     made.fields.emplace_back("scopes");
   if (!is_new && !x.keeps_token)
     made.fields.emplace_back("secret");
+  if (!is_new && now.expires != x.expires)
+    made.fields.emplace_back("expires");
   if (!is_new && made.fields.empty())
     return;
+  if (x.expires != 0 && x.expires <= ctl::now())
+    in.refuse("the expiry of a key must be in the future", "expires");
+  if (x.expires != 0)
+    require_key_expiry(out.how);
   made.run = [&out, x, name = made.name] {
     auto key = text_in(out.node.ask(admin::give_command{x.user, x}), "key");
     if (!key.empty() && (x.token.empty() || out.given.stand_ins))

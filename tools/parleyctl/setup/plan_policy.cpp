@@ -1,8 +1,12 @@
 #include "tools/parleyctl/setup/plan.hpp"
 
 #include "actors/core/session/policy_check.hpp"
+#include "actors/core/settings/app_changes.hpp"
 #include "actors/core/settings/rights_changes.hpp"
+#include "schema/json/words.hpp"
 #include "schema/limits/policy.hpp"
+#include "schema/room_presets.hpp"
+#include "schema/text/utc.hpp"
 #include "tools/parleyctl/transfer/line_words.hpp"
 #include "tools/parleyctl/transfer/session_pool.hpp"
 
@@ -10,7 +14,8 @@
 
 namespace parley::ctl::setup {
 
-// Tenants, room types, profiles of rights and word lists, which are set at the client port.
+// Tenants, room types, profiles of rights, word lists and the app's settings, which are set at the
+// client port.
 
 namespace {
 
@@ -39,26 +44,52 @@ std::string read_word_lines(table& words, std::string_view action) {
   return result;
 }
 
+/// The word lists of a tenant, a room type or the app.
+struct word_lists {
+  std::string owner; ///< As the report names it.
+  std::function<std::string(wire::word_action)> get;
+  std::function<void(wire::word_action, std::string_view)> put;
+};
+
 /// The lists belong to the tenant, or else to the room type. A new tenant cannot be asked for them.
-void plan_words(table& owner, std::string_view tenant, std::string_view type, bool is_new_tenant,
-                plan& out) {
+word_lists lists_of(std::string_view tenant, std::string_view type, bool is_new_tenant,
+                    const plan& out) {
+  auto get = [&out, tenant, type, is_new_tenant](wire::word_action action) {
+    wire::ask_words which{action, type};
+    return is_new_tenant
+             ? ""
+             : std::string{ask_as_backend<wire::listed_words>(out, which, tenant).lines};
+  };
+  auto put = [&out, tenant, type](wire::word_action action, std::string_view lines) {
+    ask_as_backend<wire::done>(out, wire::put_words{{action, type}, lines}, tenant);
+  };
+  return {type.empty() ? "tenant " + std::string{tenant} : "room type " + std::string{type}, get,
+          put};
+}
+
+word_lists lists_of_app(const plan& out) {
+  auto get = [&out](wire::word_action action) {
+    return std::string{ask_as_backend<wire::listed_words>(out, wire::ask_app_words{action}).lines};
+  };
+  auto put = [&out](wire::word_action action, std::string_view lines) {
+    ask_as_backend<wire::done>(out, wire::put_app_words{action, lines});
+  };
+  return {"the app", get, put};
+}
+
+void plan_words(table& owner, const word_lists& lists, plan& out) {
   auto words = owner.inner("words");
   for (uint8_t i = 0; i < wire::word_actions; ++i) {
-    auto action = transfer::word_action_names[i];
-    wire::ask_words which{static_cast<wire::word_action>(i), type};
-    auto wanted = read_word_lines(words, action);
-    refuse_complaint(words, core::check_policy(wire::put_words{which, wanted}), action);
-    auto now = is_new_tenant
-                 ? ""
-                 : std::string{ask_as_backend<wire::listed_words>(out, which, tenant).lines};
+    auto field = transfer::word_action_names[i];
+    auto action = static_cast<wire::word_action>(i);
+    auto wanted = read_word_lines(words, field);
+    refuse_complaint(words, core::check_policy(wire::put_app_words{action, wanted}), field);
+    auto now = lists.get(action);
     if (now == wanted)
       continue;
-    auto name = std::string{action} + (type.empty() ? " of tenant " : " of room type ")
-                + std::string{owner.name()};
-    auto put = [&out, which, wanted, tenant] {
-      ask_as_backend<wire::done>(out, wire::put_words{which, wanted}, tenant);
-    };
-    if (words.has(action))
+    auto name = std::string{field} + " of " + lists.owner;
+    auto put = [put = lists.put, action, wanted] { put(action, wanted); };
+    if (words.has(field))
       out.steps.push_back({now.empty() ? "add" : "change", "word list", name, {}, put});
     else
       out.add_extra("word list", name, put);
@@ -68,14 +99,19 @@ void plan_words(table& owner, std::string_view tenant, std::string_view type, bo
 
 // -- tenants --------------------------------------------------------------------------------------
 
-using tenant_states = std::map<std::string, wire::tenant_state, std::less<>>;
+struct known_tenant {
+  wire::tenant_state state;
+  time_us delete_at = 0;
+};
+
+using tenant_states = std::map<std::string, known_tenant, std::less<>>;
 
 tenant_states tenants_at_node(const plan& of) {
   tenant_states result;
   for (wire::list_tenants request;;) {
     auto page = ask_as_backend<wire::tenants_page>(of, request);
     for (auto& x : page.tenants)
-      result.emplace(x.name, x.state);
+      result.emplace(x.name, known_tenant{x.state, x.delete_at});
     if (!page.next)
       return result;
     request.after = page.next;
@@ -84,7 +120,7 @@ tenant_states tenants_at_node(const plan& of) {
 
 void refuse_if_deleting(const table& in, std::string_view tenant, const tenant_states& known) {
   if (auto now = known.find(tenant);
-      now != known.end() && now->second == wire::tenant_state::deleting)
+      now != known.end() && now->second.state == wire::tenant_state::deleting)
     in.refuse("the tenant '" + now->first
               + "' is being deleted; apply the file when that has ended");
 }
@@ -99,9 +135,13 @@ void plan_tenant(table& in, const tenant_states& known, plan& out) {
   };
   if (now == known.end())
     out.steps.push_back({"add", "tenant", std::string{in.name()}, {}, put});
-  else if (suspended && *suspended != (now->second == wire::tenant_state::suspended))
+  else if (now->second.delete_at != 0) // A PUT would cancel the deletion.
+    warn("the tenant '" + now->first + "' is scheduled for deletion at "
+         + in_utc(now->second.delete_at)
+         + "; remove it from the file, or a later apply creates it again");
+  else if (suspended && *suspended != (now->second.state == wire::tenant_state::suspended))
     out.steps.push_back({"change", "tenant", now->first, {"suspended"}, put});
-  plan_words(in, in.name(), {}, now == known.end(), out);
+  plan_words(in, lists_of(in.name(), {}, now == known.end(), out), out);
   in.end();
 }
 
@@ -130,11 +170,18 @@ void plan_tenants(table& file, plan& out) {
                              ask_as_backend<wire::tenant>(out, wire::put_tenant{tenant});
                            }});
   }
-  for (auto& [name, state] : known)
-    if (out.given.prune_tenants && state != wire::tenant_state::deleting && !has_name(wanted, name))
+  for (auto& [name, now] : known) {
+    if (!out.given.prune_tenants || now.state == wire::tenant_state::deleting
+        || has_name(wanted, name))
+      continue;
+    if (now.delete_at != 0)
+      warn("the tenant '" + name + "' stays until its scheduled deletion at "
+           + in_utc(now.delete_at));
+    else
       out.steps.push_back({"delete", "tenant", name, {}, [&out, tenant = name] {
                              ask_as_backend<wire::tenant>(out, wire::delete_tenant{{tenant}});
                            }});
+  }
 }
 
 // -- room types and profiles of rights ------------------------------------------------------------
@@ -170,15 +217,21 @@ void plan_room_type(table& in, plan& out) {
                     in.flag("threads_apart").value_or(false),
                     in.flag("push_every_message").value_or(false)};
   refuse_complaint(in, core::check_policy(x));
+  x.preset = in.text("preset");
+  refuse_complaint(in, core::check_policy(x), "preset");
+  for (auto field : preset_fields) // A field that is given replaces the preset's value.
+    if (in.has(field) && !x.preset.empty())
+      x.without.push_back(field);
   for (auto& role : in.list("roles")) {
     x.roles.push_back({role.text("name"), role.texts("can"), role.number("rank")});
     role.end();
     role.refuse_if(role.has("can") ? "" : "a role needs 'can', the list of its permissions");
     refuse_complaint(role, core::check_policy(x));
   }
+  x.watcher_role = in.text("watcher_role");
   plan_rights("room type", in, x, find_named(out.settings.rights.room_types, x.type) != nullptr,
               out);
-  plan_words(in, {}, x.type, false, out);
+  plan_words(in, lists_of({}, x.type, false, out), out);
   in.end();
 }
 
@@ -189,19 +242,66 @@ void plan_profile(table& in, plan& out) {
               find_named(out.settings.rights.profiles, x.profile) != nullptr, out);
 }
 
+// -- the app's settings ---------------------------------------------------------------------------
+
+std::vector<std::string> changed_fields(const app_settings& x, const app_settings& y) {
+  std::vector<std::string> result;
+  for (auto [name, differs] : {std::pair{"registration", x.registration != y.registration},
+                               {"directory", x.directory != y.directory},
+                               {"room_type", x.room_type != y.room_type},
+                               {"presence", x.presence != y.presence},
+                               {"search", x.search != y.search}})
+    if (differs)
+      result.emplace_back(name);
+  return result;
+}
+
+void plan_settings(table in, plan& out) {
+  auto before = out.settings.app;
+  auto is_closed = in.choice("registration", "closed", "open")
+                     .value_or(before.registration == wire::registration::closed);
+  wire::app_settings x{.registration =
+                         is_closed ? wire::registration::closed : wire::registration::open,
+                       .directory = in.text("directory"),
+                       .room_type = in.text("room_type"),
+                       .search = in.flag("search").value_or(false)};
+  if (auto word = in.text("presence"); in.has("presence") && !wire::read_word(word, x.presence))
+    in.refuse("'presence' must be contacts, everyone or nobody", "presence");
+  refuse_complaint(in, core::check_policy(x));
+  auto code = core::apply(x, out.settings);
+  if (code == ec::no_request)
+    in.refuse("there is no room type '" + std::string{x.room_type} + "'; declare it as [room_types."
+                + std::string{x.room_type} + "]",
+              "room_type");
+  if (code != ec::unchanged)
+    out.steps.push_back({"change", "settings", "of the app",
+                         changed_fields(before, out.settings.app),
+                         [&out, x] { ask_as_backend<wire::app_settings>(out, x); }});
+  plan_words(in, lists_of_app(out), out);
+  in.end();
+}
+
 } // namespace
 
+/// The default room type cannot be deleted, so a former one goes after the settings have changed.
 void plan_policy(table& file, plan& out) {
   auto types = file.named("room_types");
   auto profiles = file.named("rights_profiles");
-  plan_extra_rights<wire::delete_room_type>("room type", out.settings.rights.room_types, types,
-                                            out);
+  auto known = out.settings.rights.room_types;
+  auto former_default = out.settings.app.room_type;
+  std::erase_if(known, [&former_default](auto& x) { return x.name == former_default; });
+  plan_extra_rights<wire::delete_room_type>("room type", known, types, out);
   plan_extra_rights<wire::delete_profile>("rights profile", out.settings.rights.profiles, profiles,
                                           out);
   for (auto& in : types)
     plan_room_type(in, out);
   for (auto& in : profiles)
     plan_profile(in, out);
+  if (file.has("settings"))
+    plan_settings(file.inner("settings"), out);
+  if (!former_default.empty() && former_default != out.settings.app.room_type)
+    plan_extra_rights<wire::delete_room_type>("room type", std::vector<room_type>{{former_default}},
+                                              types, out);
   plan_tenants(file, out);
 }
 

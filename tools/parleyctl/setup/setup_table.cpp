@@ -91,9 +91,10 @@ std::optional<bool> table::flag(std::string_view field) {
 
 std::optional<bool> table::choice(std::string_view field, const std::string& one,
                                   const std::string& other) {
-  auto word = text(field);
-  if (!has(field))
+  auto found = find(field, toml::node_type::string, (one + " or " + other + ", in quotes").c_str());
+  if (found == nullptr)
     return std::nullopt;
+  auto& word = found->as_string()->get();
   if (word != one && word != other)
     refuse("'" + std::string{field} + "' must be " + one + " or " + other, field);
   return word == one;

@@ -4,12 +4,14 @@ import {
   createElement, useEffect, useState, type ComponentType, type CSSProperties, type ReactElement, type ReactNode,
 } from "react";
 
-import type { Chat, Conversation, Said } from "../../client/src/index.js";
+import type { Chat, Conversation, Said, Shown } from "../../client/src/index.js";
 import { useChat } from "../../client/src/react.js";
-import type { Action, AppTexts, MenuEntry, PartData, SealingSecret, Texts } from "./element.js";
+import type {
+  Action, AppTexts, LinkTarget, LinkTo, MenuEntry, MessageStyle, PartData, SealingSecret, Texts,
+} from "./element.js";
 import { useBoxes } from "./embed/react_boxes.js";
 
-export type { Action, AppTexts, MenuEntry, PartData, Texts };
+export type { Action, AppTexts, LinkTarget, LinkTo, MenuEntry, MessageStyle, PartData, Texts };
 
 /** `children` is the chat's own form of the part. Return it to change nothing, or put it inside your own. */
 export type PartProps<Part extends keyof PartData> = PartData[Part] & { children: ReactElement };
@@ -29,6 +31,12 @@ interface CommonProps {
   parts?: PartComponents;
   /** The list has only the rooms with all of these tags. */
   tags?: string[];
+  /** The origins from which avatars are loaded that users have set by URL. */
+  avatarOrigins?: string[];
+  /** By default `bubbles`. */
+  messageStyle?: MessageStyle;
+  /** With it, "Copy link" copies the app's own URLs. */
+  linkTo?: LinkTo;
   /** The user has begun an action. `event.preventDefault()` takes it over. */
   onAction?: (action: Action, event: Event) => void;
   /** The user has chosen another conversation. */
@@ -40,7 +48,7 @@ interface CommonProps {
 }
 
 export interface ChatViewProps extends CommonProps {
-  /** Or its id, or @name. Without one the view has the list of chats, too. */
+  /** Or its id, @name, or `key:` and the app's key of a room. Without one the view has the list of chats, too. */
   conversation?: Conversation | string;
   /** By `kind`, the components that draw the app's own messages. */
   kinds?: Record<string, ComponentType<{ message: Said }>>;
@@ -74,6 +82,24 @@ export interface VisitorBubbleProps extends Omit<ChatBubbleProps, "conversation"
   tokenUrl: string;
 }
 
+interface StandaloneProps extends Omit<CommonProps, "tags"> {
+  conversation: Conversation | string;
+  /** The root, if this stands in a thread. */
+  thread?: number;
+}
+
+export interface ChatMessageProps extends StandaloneProps, Pick<ChatViewProps, "kinds"> {
+  /** One of the `messages` of `useMessages`, or of the `replies` of `useThread`. */
+  message: Shown;
+  /** The message above this one. A group of messages names its author once. */
+  previous?: Shown;
+}
+
+export interface ChatComposerProps extends StandaloneProps {
+  /** The user has sent a new message. */
+  onSend?: () => void;
+}
+
 export function ChatView(props: ChatViewProps): ReactElement {
   return useElement("parley-chat", useChat(), props);
 }
@@ -84,6 +110,16 @@ export function ChatList({ selected, ...rest }: ChatListProps): ReactElement {
 
 export function ChatBubble(props: ChatBubbleProps): ReactElement {
   return useElement("parley-bubble", useChat(), props);
+}
+
+/** One message with its reactions and its menu, for a screen that the app builds with the hooks. */
+export function ChatMessage(props: ChatMessageProps): ReactElement {
+  return useElement("parley-message", useChat(), props);
+}
+
+/** It shares its draft with `useComposer`, and shows the replies and edits that a <ChatMessage> begins. */
+export function ChatComposer(props: ChatComposerProps): ReactElement {
+  return useElement("parley-composer", useChat(), props);
 }
 
 /** It needs no provider, because a visitor has no account before the first message. */
@@ -103,10 +139,12 @@ function useProperty(element: Element | null, name: string, value: unknown): voi
   useEffect(() => void (element && Reflect.set(element, name, value)), [element, value]);
 }
 
-function useElement(tag: string, chat: Chat | undefined, props: ChatBubbleProps, attributes?: object) {
+type AllProps = ChatBubbleProps & Partial<ChatMessageProps & ChatComposerProps>;
+
+function useElement(tag: string, chat: Chat | undefined, props: AllProps, attributes?: object) {
   const {
-    conversation, kinds, parts, texts, lang, actions, icon, open, sealingSecret, className, tags,
-    onOpen, onError, onAction, onToggle, ...rest
+    conversation, kinds, parts, texts, lang, actions, icon, open, sealingSecret, className, tags, avatarOrigins,
+    messageStyle, linkTo, message, previous, onOpen, onError, onAction, onToggle, onSend, ...rest
   } = props;
   const [element, ref] = useState<Element | null>(null);
   const [drawKinds, kindPortals] = useBoxes(kinds, message => ({ message }));
@@ -120,6 +158,10 @@ function useElement(tag: string, chat: Chat | undefined, props: ChatBubbleProps,
   useProperty(element, "parts", drawParts);
   useProperty(element, "sealingSecret", sealingSecret);
   useProperty(element, "texts", texts);
+  useProperty(element, "linkTo", linkTo);
+  useProperty(element, "message", message);
+  useProperty(element, "previous", previous);
+  useEvent(element, "parley-send", () => onSend?.());
   useEvent(element, "parley-open", (chosen: Conversation) => onOpen?.(chosen));
   useEvent(element, "parley-error", error => onError?.(error));
   useEvent(element, "parley-toggle", (isOpen: boolean) => onToggle?.(isOpen));
@@ -127,7 +169,8 @@ function useElement(tag: string, chat: Chat | undefined, props: ChatBubbleProps,
 
   const target = typeof conversation !== "object" ? conversation
     : conversation.peer && !conversation.info ? `@${conversation.peer}` : conversation.id;
-  return createElement(tag, { ...rest, ...attributes, ref, conversation: target, tags: tags?.join(), class: className },
+  const named = { tags: tags?.join(), "avatar-origins": avatarOrigins?.join(), "message-style": messageStyle };
+  return createElement(tag, { ...rest, ...attributes, ...named, ref, conversation: target, class: className },
     actions && createElement("div", { slot: "actions" }, actions),
     icon && createElement("span", { slot: "icon", style: { display: "flex" } }, icon),
     kindPortals, partPortals);

@@ -5,7 +5,8 @@ import type { CDPSession, Page } from "playwright-core";
 const sessions = new WeakMap<Page, CDPSession>();
 
 /** It answers every prompt at once, and keeps its passkeys when the page's storage is cleared. */
-export async function plugAuthenticator(page: Page, { hasPrf = true, transport = "usb" as "usb" | "internal" } = {}) {
+export async function plugAuthenticator(page: Page,
+  { hasPrf = true, transport = "usb" }: { hasPrf?: boolean; transport?: "usb" | "internal" } = {}) {
   const devtools = sessions.get(page) ?? await page.context().newCDPSession(page);
   sessions.set(page, devtools);
   await devtools.send("WebAuthn.enable");

@@ -13,7 +13,7 @@ import { openSite, styleOf, violations } from "./embedding.js";
 
 const [node, browser] = await Promise.all([startJwtNode("--search"), openBrowser()]);
 const [ada, sam, app] = await Promise.all(
-  [User.create(node, "ada"), User.create(node, "sam"), addBackend(node, "app", "rooms", "configure")]);
+  [User.create(node, "ada"), User.create(node, "sam"), addBackend(node, "app", "rooms", "send", "configure")]);
 const { room } = await app<{ room: string }>("PUT", "rooms/key:bike",
   { title: "Bike", members: ["ada", "sam"], data: { price: 80 } });
 const say = (text: string) => sam.http("POST", `conversations/${room}/messages`, { text });
@@ -264,7 +264,7 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
 
   test("is told the form of a malformed conversation", async () => {
     await run('element.addEventListener("parley-error", event => document.title = event.detail.message)');
-    for (const value of ["key:bike", "@id:17", "sam"]) {
+    for (const value of ["key:", "@id:17", "sam"]) {
       await run(`element.setAttribute("conversation", "${value}")`);
       assert.match(await page.title(), new RegExp(`must be @name or an id .* not "${value}"`));
     }
@@ -314,6 +314,58 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await run('document.dir = "rtl"');
     assert.equal((await page.locator(".launcher").boundingBox())!.x, 20);
     assert.deepEqual(errors.filter(text => text !== "destroy"), []);
+  });
+
+  test("chooses flat or compact messages, which label roles and bots", async () => {
+    const { room } = await app<{ room: string }>("PUT", "rooms/key:team", { title: "Team", members: ["ada", "sam"] });
+    await app("PATCH", `rooms/${room}/members/@ada`, { role: "admin" });
+    await app("POST", `conversations/${room}/messages`, { text: "Deployed" });
+    for (const [user, text] of [[ada, "first"], [ada, "second"], [sam, "mine"]] as const)
+      await user.http("POST", `conversations/${room}/messages`, { text });
+    const { page, errors } = await openSite(browser, "sam", `<script type="module" src="${node.url}/parley-chat-1.js">
+      </script><parley-chat token-url="/token" conversation="${room}" message-style="flat"></parley-chat>`);
+    const labels = () => page.locator(".author").evaluateAll(all =>
+      all.map(x => [...x.querySelectorAll("bdi, .role")].map(y => y.textContent).join(" ")));
+    const placeOf = async (text: string) => (await page.getByText(text, { exact: true }).boundingBox())!;
+    const restyle = (style: string) =>
+      page.locator("parley-chat").evaluate((element, value) => element.setAttribute("message-style", value), style);
+
+    await becomes(labels, ["app Bot", "ada admin", "sam"]);
+    assert.equal((await placeOf("mine")).x, (await placeOf("first")).x);
+    assert.deepEqual(await violations(page), []);
+    await restyle("compact");
+    await becomes(labels, ["app Bot", "ada admin", "ada admin", "sam"]);
+    assert.ok(Math.abs((await placeOf("mine")).y - (await placeOf("sam")).y) < 5);
+    assert.deepEqual(await violations(page), []);
+    await restyle("bubbles");
+    await becomes(labels, ["app", "ada"]);
+    assert.deepEqual(errors, []);
+    await page.close();
+  });
+
+  test("gives its own URL to a message, and opens the chat there", async () => {
+    const { seq } = await sam.send(ada, "linked");
+    const { page } = await openSite(browser, "ada", `<script type="module" src="${node.url}/parley-chat-1.js"></script>
+      <parley-chat id="element" token-url="/token" conversation="@sam"></parley-chat>`);
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const openMore = async () => {
+      await page.getByText("linked").click({ button: "right" });
+      await page.getByRole("menuitem", { name: "More" }).click();
+      await page.getByRole("menuitem", { name: "Report message" }).waitFor();
+    };
+    const copyLink = page.getByRole("menuitem", { name: "Copy link" });
+    await openMore();
+    assert.equal(await copyLink.count(), 0);
+    await page.reload();
+    await page.evaluate("element.linkTo = x => `https://app.example.org/${x.type}/${x.conversation.id}/${x.seq}`; 0");
+    await openMore();
+    await copyLink.click();
+    await page.getByText("Copied").waitFor();
+    const [, path] = /^https:\/\/app\.example\.org\/message\/(\w{32}\/\d+)$/
+      .exec(await page.evaluate(() => navigator.clipboard.readText()))!;
+    await page.evaluate(`element.setAttribute("conversation", "${path}")`);
+    await page.locator(`.marked[data-seq="${seq}"]`, { hasText: "linked" }).waitFor();
+    await page.close();
   });
 
   test("that links to the node's own page gets only its language cached, and starts in it offline", async () => {

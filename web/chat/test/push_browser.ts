@@ -94,7 +94,7 @@ export class PushBrowser {
     return (await this.worker()).evaluate(async ({ lock, names }) => {
       const { registration } = self as unknown as { registration: ServiceWorkerRegistration };
       const all = await navigator.locks.request(lock, () => registration.getNotifications());
-      return all.map(x => names.map((name): unknown => x[name as keyof Notification])).sort();
+      return all.map(x => names.map((name): unknown => Reflect.get(x, name))).sort();
     }, { lock: notificationsLock, names: fields });
   }
 

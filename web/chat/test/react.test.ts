@@ -12,7 +12,7 @@ import { bundle, serve } from "../../test/site.js";
 import { suite } from "../../test/suite.js";
 import { jwtOf, startJwtNode, User } from "../../test/users.js";
 import { becomes, timeout, until } from "../../test/wait.js";
-import { openSite, styleOf } from "./embedding.js";
+import { openSite, styleOf, violations } from "./embedding.js";
 
 const folder = mkdtempSync(join(tmpdir(), "parley-react-"));
 process.once("exit", () => rmSync(folder, { recursive: true }));
@@ -128,6 +128,39 @@ suite("the React components", () => Promise.all([browser.close(), node.remove()]
     await page.keyboard.press("Enter");
     await page.locator("[data-seq]", { hasText: "yes" }).waitFor();
     assert.deepEqual([await desk.textsWith(eve), errors], [["yes"], []]);
+  });
+
+  test("give messages and a composer to a screen that the app builds with the hooks", async () => {
+    const [fay, gus] = await Promise.all([User.create(node, "fay"), User.create(node, "gus")]);
+    const { seq } = await gus.send(fay, "**Lunch** at one?");
+    await gus.send(fay, "Or later");
+    const [, example] = /## Prebuilt[^]*?```tsx\n([^]*?)```/.exec(readFileSync("../docs/build/react.md", "utf8"))!;
+    writeFileSync(join(folder, "own.tsx"), `import { StrictMode } from "react";
+      import { createRoot } from "react-dom/client";
+      import { connect } from "parley-chat";
+      import { ChatProvider } from "parley-chat/react";
+      ${example}
+      const chat = connect("${node.url}", { user: "fay", login: () => ({ jwt: "${fay.jwt}" }) });
+      addEventListener("parley-action", ({ detail }) => document.title = detail.type + " " + detail.seq);
+      createRoot(document.querySelector("div")).render(<StrictMode><ChatProvider chat={chat}>
+        <Comments conversation={chat.with("gus")} /></ChatProvider></StrictMode>);`);
+    const { page, errors } = await openSite(browser, "fay", '<div></div><script type="module" src="/main.js"></script>',
+      { "/main.js": bundle(join(folder, "own.tsx"), "--jsx=automatic") });
+    await page.locator("parley-message strong", { hasText: "Lunch" }).click({ button: "right" });
+    await page.getByRole("menuitem", { name: "Reply", exact: true }).click();
+    assert.deepEqual(await page.locator(".author bdi").allTextContents(), ["gus"]);
+    await page.locator("parley-composer textarea:focus").waitFor();
+    await page.keyboard.type("Yes");
+    await page.keyboard.press("Enter");
+    await becomes(async () => (await gus.history("@fay")).flatMap(x => "reply_to" in x ? [x.text, x.reply_to] : []),
+      ["Yes", seq]);
+    await page.locator("parley-message .quote").click();
+    await becomes(() => page.title(), `quote ${seq}`);
+
+    await page.getByText("Or later").click({ button: "right" });
+    await page.getByRole("menuitem", { name: "👍" }).click();
+    await page.locator(".reactions [aria-pressed=true]").waitFor();
+    assert.deepEqual([await violations(page), errors], [[], []]);
   });
 
   test("set up keys with the app's secret", async () => {

@@ -6,7 +6,7 @@
 import { test } from "node:test";
 
 import { suite } from "../../test/suite.js";
-import type { Texts } from "../src/texts/en.js";
+import { languages } from "../src/texts/languages.js";
 import { Fixture } from "./fixture.js";
 import { tour } from "./tour.js";
 
@@ -19,7 +19,7 @@ suite("screenshots", fixture.stop, () => {
     const visitor = await fixture.visit({ locale: CHAT_LANGUAGE }, fixture.namedUrl);
     const { page } = visitor;
     if (CHAT_LANGUAGE !== "en")
-      visitor.texts = (await import(`../src/texts/${CHAT_LANGUAGE}.ts`) as Record<string, Texts>)[CHAT_LANGUAGE]!;
+      visitor.texts = { ...visitor.texts, ...await languages[CHAT_LANGUAGE]!.load() };
     await tour(fixture, visitor, async screen => {
       if (!new RegExp(SCREENS).test(screen))
         return;

@@ -9,13 +9,15 @@ import { eventually, timeout } from "../../test/wait.js";
 import { en, type Texts } from "../src/texts/en.js";
 import { enAdditions } from "../src/texts/en_additions.js";
 import { enEncryption } from "../src/texts/en_encryption.js";
+import { enNative } from "../src/texts/en_native.js";
 import { enPage } from "../src/texts/en_page.js";
 import { enRoom } from "../src/texts/en_room.js";
 import { enVisitor } from "../src/texts/en_visitor.js";
 
 export type TextKey = keyof Texts;
 
-export const english: Texts = { ...en, ...enEncryption, ...enAdditions, ...enPage, ...enRoom, ...enVisitor };
+export const english: Texts =
+  { ...en, ...enEncryption, ...enAdditions, ...enPage, ...enRoom, ...enVisitor, ...enNative };
 
 export const password = "correct horse";
 

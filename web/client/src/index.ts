@@ -1,11 +1,12 @@
-export { Chat, type ListOptions, type ListTotals } from "./api/chat.js";
-export { connect, signIn } from "./api/connect.js";
+export { Chat, type ListOptions, type ListTotals, type OpenRooms } from "./api/chat.js";
+export { connect, connectViewer, signIn } from "./api/connect.js";
 export { Conversation } from "./api/conversation.js";
 export type { FilesOptions } from "./api/conversation_writer.js";
 export type { Shown } from "./api/timeline.js";
 export { View, type ViewOptions } from "./api/view.js";
-export type { Credentials, Login, Options, SignInOptions } from "./device/contract.js";
+export type { Credentials, Login, Options, SignInOptions, ViewerOptions } from "./device/contract.js";
 export type { State } from "./device/state.js";
+export type { MediaOptions, MediaSource } from "./files/media.js";
 export type { Attachment, UploadOptions } from "./files/upload.js";
 export { indexedDb } from "./store/indexed_db.js";
 export { memory } from "./store/memory.js";
@@ -23,4 +24,5 @@ export type {
   Readers, Reason, Receipt, Recording, Report, Retention, Revision, Role, RoomInfo, RoomLink, Said, Stored, Thread,
   Thumbnail, Unknown, Unreadable, Visibility,
   Annotation, FileFilter, FoundPage, MessageFilter, Poll, PushText, Scheduled, Signal, Tally,
+  MemberChanges, WatchGap, Watching,
 } from "./wire/types.js";

@@ -62,6 +62,8 @@ export const maxResumed = 8;
 export const holeTimeout = 1000;
 /** Acknowledgements that follow another wait this long at most. */
 export const ackPause = 100;
+/** Any other waits this long for a read mark or a reply that it can leave with. */
+export const firstAckPause = 20;
 /** So many messages are acknowledged without that pause, to keep the node's window open. */
 export const ackMessages = 32;
 /** Timers stop while the machine sleeps, so expiry is checked this often. */
@@ -74,6 +76,8 @@ export const maxMembersWithReceipts = 32;
 
 // -- views and lists ------------------------------------------------------------------------------
 
+/** A new sender's profile is asked for if the node has not pushed it in this time. */
+export const profilePatience = 250;
 export const listPageRows = 40;
 export const maxListPageRows = 256;
 /** A live list asks the node for its totals at most so often. */

@@ -1,7 +1,6 @@
 // The entry point `parley-chat/native`: the parts that an app in React Native needs beside the core.
 
 import type { Chat } from "./index.js";
-import { ignore } from "./util/basics.js";
 
 export { fileFrom, type FileSource } from "./files/source.js";
 export { placeOf, type PushPlace } from "./push/place.js";
@@ -13,30 +12,14 @@ export interface AppState {
   addEventListener(event: "change", listener: (state: string) => void): { remove(): void };
 }
 
-/**
- * Shows the user as away while the app is in the background, and tests the connection when it returns. Returns a
- * function that ends this.
- */
+/** Calls `chat.setBackground` when the app leaves or returns. Returns a function that ends this. */
 export function followAppState(chat: Chat, appState: AppState): () => void {
-  let away = appState.currentState === "background";
-  const report = () => {
-    if (chat.state.name === "online")
-      chat.request("set_presence", { state: away ? "away" : "active" }).catch(ignore);
-  };
+  chat.setBackground(appState.currentState === "background");
   const subscription = appState.addEventListener("change", state => {
-    if (state !== (away ? "active" : "background")) // iOS is `inactive` for a moment, as under a system dialog.
-      return;
-    away = !away;
-    if (!away && chat.state.name !== "refused")
-      chat.reconnect();
-    report();
+    if (state === "active" || state === "background") // iOS is `inactive` for a moment, as under a system dialog.
+      chat.setBackground(state === "background");
   });
-  const stop = chat.on("state", report);
-  report();
-  return () => {
-    subscription.remove();
-    stop();
-  };
+  return () => subscription.remove();
 }
 
 /** The part of `@react-native-community/netinfo` that the library uses. */

@@ -2,7 +2,7 @@
 
 import { userOf } from "./api/user_of.js";
 import { openTcp } from "./capnp/tcp.js";
-import { Chat, type Options, type SignInOptions } from "./index.js";
+import { Chat, connectViewer as viewerAt, type Options, type SignInOptions, type ViewerOptions } from "./index.js";
 import { openSocket } from "./wire/node_socket.js";
 
 export * from "./index.js";
@@ -17,9 +17,14 @@ function overHttp(url: string): string {
   return isTcp(url) ? `${protocol.replace("parley", "http")}//${hostname}:${port || defaultPort}` : url;
 }
 
+const socketFor = (url: string) => isTcp(url) ? openTcp : openSocket;
+
 /** Never shares a chat: on a server, one visitor would get another's. */
 export const connect = (url: string, options: Options): Chat =>
-  new Chat(overHttp(url), { kind: "bot", ...options, socket: options.socket ?? (isTcp(url) ? openTcp : openSocket) });
+  new Chat(overHttp(url), { kind: "bot", ...options, socket: options.socket ?? socketFor(url) });
+
+export const connectViewer = (url: string, options: ViewerOptions): Chat =>
+  viewerAt(overHttp(url), { ...options, socket: options.socket ?? socketFor(url) });
 
 export const signIn = async (url: string, options: SignInOptions): Promise<Chat> =>
   connect(url, { ...options, user: await userOf(overHttp(url), options) });

@@ -5,7 +5,7 @@ import { subscribe, unsubscribe, type Registration } from "./push/subscription.j
 import { ignore } from "./util/basics.js";
 
 /** `app` is the name of a push app of the node; by default its first one for Web Push. */
-export type WebPushOptions = Partial<Pick<PushTarget, "app" | "words" | "hide_text">>;
+export type WebPushOptions = Partial<Pick<PushTarget, "app" | "words" | "hide_text" | "thread_mentions">>;
 
 /**
  * Subscribes the browser, unless it has a subscription for the node's present key, and gives that to the node. Call it

@@ -7,7 +7,9 @@ export {
 } from "./react/conversations.js";
 export { useContacts, useNames, usePresence, useRights, type Names } from "./react/people.js";
 export { ChatProvider, useChat, type ChatProviderProps } from "./react/provider.js";
-export { useInvitations, useMembers, usePermissions, useRoom, type Members, type RoomNotices } from "./react/rooms.js";
+export {
+  useInvitations, useMembers, usePermissions, useRoom, useWatch, type Members, type RoomNotices, type WatchState,
+} from "./react/rooms.js";
 export { useDirectory, useSearch, type DirectoryState, type SearchState } from "./react/search.js";
 export { useMessageText, type MessageTextOptions } from "./react/text.js";
 export { useThread, useThreads, type ThreadState } from "./react/threads.js";

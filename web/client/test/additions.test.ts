@@ -105,7 +105,7 @@ suite("additions", () => node.remove(), () => {
     assert.deepEqual((await ada.chat.unreadThreads()).map(x => x.root), [thread]);
     await theirs.recall(seq);
     await theirs.send({ text: "both", thread, also_in_room: true });
-    await becomes(() => [lines(ourView), lines(replies), ours.unread], [["root", "both"], ["tombstone", "both"], 1]);
+    await becomes(() => [lines(ourView), lines(replies), ours.unread], [["root", "both"], ["both"], 1]);
     await ada.chat.readAll();
     await becomes(async () => [ours.unread, await ada.chat.unreadThreads()], [0, []]);
   });

@@ -69,6 +69,7 @@ async function addRoom(members: Visitor[], fields: object = {}) {
     { title: "order", members: members.map(x => x.id), ...fields });
   return {
     id: room,
+    key: key.slice("key:".length),
     change: (body: object, path = "") => backend("PATCH", `rooms/${key}${path}`, body),
     say: (text: string) => backend("POST", `conversations/${key}/messages`, { text }),
   };
@@ -206,6 +207,15 @@ suite("apps", () => node.remove(), () => {
       assert.deepEqual(ada.chat.profiles.get(bob.chat.user)?.data, { staff: true });
     });
 
+    it(`${codec}: a key finds the user's rooms and those of the directory, and no others`, async () => {
+      const directory = `keys-${codec}`;
+      const ada = await visitor().open({ directory });
+      for (const room of [await addRoom([ada]), await addRoom([], { access: "open", directory })])
+        await eventually(async () => assert.equal(await ada.chat.roomByKey(room.key), ada.chat.conversation(room.id)));
+      for (const key of [(await addRoom([])).key, "missing"])
+        await assert.rejects(ada.chat.roomByKey(key), { code: "unknown_conversation" });
+    });
+
     it(`${codec}: people, rooms and messages are found by the beginning of a word`, async () => {
       const directory = `acme-${codec}`;
       const ada = await visitor().open({ display_name: "Ada Lovelace", directory });
@@ -225,6 +235,7 @@ suite("apps", () => node.remove(), () => {
   it("an older node gets no field that it would ignore", () => {
     assert.throws(() => forNode([], "send", { text: "x", data: {} }), { code: "unsupported" });
     assert.throws(() => forNode([], "conversations", { tag: "sale" }), { code: "unsupported" });
+    assert.throws(() => forNode(["apps"], "resolve", { text: "key:general" }), { code: "unsupported" });
     assert.equal(JSON.stringify(forNode([], "history", { from: 1, shared: true, with: ["people"] })), '{"from":1}');
   });
 });

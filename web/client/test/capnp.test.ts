@@ -29,10 +29,12 @@ const [node, twin] = await Promise.all([start(), start()]);
 function comparable(this: object, key: string, value: unknown): unknown {
   if (key === "ticket_key" || ("event_kind" in this && ["event", "access"].includes(key)))
     return undefined;
-  if (["token", "bytes", "deployment", "days", "last_seen", "waited_ms"].includes(key)
+  if (["token", "bytes", "deployment", "days", "last_seen", "waited_ms", "viewers"].includes(key)
     || (key === "seconds" && "start" in this))
     return typeof value;
-  if (key === "device" && "user_id" in this) // Those of services are random.
+  // The devices of services are random, and the id of an audit record has its time.
+  if ((key === "device" && "user_id" in this) || (key === "id" && "actor_kind" in this)
+    || (key === "next" && JSON.stringify(this).includes('"actor_kind"')))
     return (value as string).length;
   if (typeof value === "string")
     return value.replace(/~\d+~[\da-f]{32}(?=&|$)/, "~PROOF").replace(/\b\d{16}\b/, "TIME");
@@ -60,7 +62,8 @@ async function connectedFake(nodes: string[] = []) {
   const chat = connect(`parley://${fake.address}`, { user: "ada", login: () => ({ jwt: "j" }) });
   defer(() => chat.close());
   await until(() => fake.frames[1]?.login);
-  fake.push({ request_id: 1n, welcome: { nodes, features: ["exact_list"], credit_sends: 9, credit_bytes: 1e6 } });
+  const features = ["exact_list", "compact"];
+  fake.push({ request_id: 1n, welcome: { nodes, features, credit_sends: 9, credit_bytes: 1e6 } });
   fake.push({ request_id: 2n, session: { device: 1n, token: new Uint8Array(32) } });
   assert.ok(await chat.settled());
   return fake;

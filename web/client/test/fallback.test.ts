@@ -7,7 +7,7 @@ import { FallbackStore } from "../src/store/fallback.js";
 import { memory } from "../src/store/memory.js";
 import type { Change, Entry } from "../src/store/store.js";
 
-const entry = (key: string): Change => ["outbox", key, { key } as Entry];
+const entry = (key: string): Change => ["outbox", key, { key, conversation: "c", member: "send", fields: {}, time: 0 }];
 const keysOf = (entries: Entry[]) => entries.map(x => x.key).sort();
 
 /** Begins to read an outbox with these entries from a full store. `finish` lets the rows arrive. */

@@ -211,6 +211,17 @@ suite("the outbox", () => node.remove(), () => {
     assert.equal((await storedFrom(ada)).filter(text => text === "once").length, 1);
   });
 
+  it("connects at once for a message that is sent in the background", async t => {
+    const ada = await Client.online(node);
+    ada.chat.setBackground(true);
+    const random = t.mock.method(Math, "random", () => 1e5); // The jitter makes the pause last for over an hour.
+    await goOffline(ada);
+    random.mock.restore();
+    ada.proxy.down = false;
+    void ada.chat.with(bob.name).send("a reply");
+    await becomes(() => storedFrom(ada), ["a reply"]);
+  });
+
   it("counts what a read mark leaves unread without a connection", async () => {
     const ada = await Client.online(node);
     const chat = ada.chat.with(bob.name);

@@ -10,6 +10,7 @@ import { ConversationList } from "../src/device/conversation_list.js";
 import { Incoming } from "../src/device/incoming.js";
 import { Outgoing } from "../src/device/outgoing.js";
 import type { Receiver } from "../src/device/receiver.js";
+import { emptyChat } from "../src/device/sender.js";
 import type { Session } from "../src/device/session.js";
 import { Sha256 } from "../src/files/sha256.js";
 import { fileFrom } from "../src/files/source.js";
@@ -18,6 +19,7 @@ import { directId, memory, userId, type Entry, type Message } from "../src/index
 import type { FallbackStore } from "../src/store/fallback.js";
 import { MessageCache } from "../src/store/message_cache.js";
 import { Writer } from "../src/store/writer.js";
+import { pick } from "../src/wire/messages.js";
 import type { ConversationInfo, ListRow } from "../src/wire/types.js";
 
 const said = (seq: number, more?: object): Message =>
@@ -136,7 +138,8 @@ function newCache() {
   const writer = new Writer(store, assert.fail);
   const session = { identity: { user: "ada" }, update() {} } as unknown as Session;
   const list = new ConversationList(session, [], () => undefined);
-  const cache = new Cache(session, store as FallbackStore, writer, 0, list, {} as Receiver, assert.fail);
+  const cache =
+    new Cache(session, store as FallbackStore, writer, 0, list, {} as Receiver, assert.fail, () => undefined);
   return { store, writer, cache };
 }
 
@@ -183,6 +186,20 @@ test("the unread count is exact in every order in which rows and messages arrive
     const list = new ConversationList(session, [], (_, row) => assert.equal(row!.unread, row!.head - 2, order));
     events.forEach(x => "seq" in x ? list.add(x) : list.update(x));
     assert.deepEqual([list.rows.get("c")!.unread, list.rows.get("c")!.last!.seq], [5, 7], order);
+  }
+});
+
+test("a record behind a gap leaves the counts to the node", () => {
+  const session = { identity: { user: "ada", exact: true } } as Session;
+  for (const sender of ["ada", "bob"]) {
+    const list = new ConversationList(session, [], () => undefined);
+    const shown = () => [pick(list.rows.get("c")!, ["head", "read", "unread"]), list.rows.get("c")!.last!.seq];
+    list.announce(emptyChat("c", "bob"), true); // As after a revocation, which empties the list.
+    list.doubtful.clear();
+    list.add(said(90, { sender }));
+    assert.deepEqual([...shown(), ...list.doubtful], [{ head: 0, read: 0, unread: 0 }, 90, "c"]);
+    list.update({ conversation: "c", head: 89, read: 0, unread: 42, mentions: 0 } as ListRow);
+    assert.deepEqual([...shown(), ...list.doubtful], [{ head: 90, read: 0, unread: sender === "ada" ? 42 : 43 }, 90]);
   }
 });
 

@@ -14,6 +14,7 @@ import { startJwtNode, User } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
 import { connect, type Options, type Said, type View } from "../src/node.js";
 import * as sealed from "../src/sealed.js";
+import type { CachedFile } from "../src/store/store.js";
 import * as stores from "../src/store_node.js";
 import { openDatabaseAsync } from "./support/expo_sqlite.js";
 import { said, secondDevice, shows, withKeys } from "./support/sealing.js";
@@ -84,6 +85,26 @@ suite("a phone", () => Promise.all([node.remove(), rm(folder, { recursive: true 
     const view = chat.with(bob.name).view();
     await becomes(() => said(view).map(x => x.text), ["one", "two"]);
   });
+
+  for (const [kind, openStore] of Object.entries(kinds))
+    it(`caches a sealed file encrypted in ${kind}, and decrypts it without a connection`, async () => {
+      const [{ name: user, jwt }, bob, proxy] =
+        await Promise.all([User.create(node), withKeys(node), new Proxy(node.port).start()]);
+      const store = await openStore(stores, user);
+      const chat = open(proxy.url, { user, login: () => ({ jwt }), store, sealing: () => sealed });
+      await new sealed.Sealing(chat).setUp(sealed.newRecoveryKey());
+      await bob.sealing.seal(bob.chat.with(user));
+      await bob.chat.with(user).sendFile(new File(["the plain bytes"], "a.txt"));
+      const view = chat.with(bob.name).view();
+      await until(() => said(view)[0]?.file?.key);
+      const load = async () => (await chat.media(said(view)[0]!.file))?.text();
+      assert.equal(await load(), "the plain bytes");
+      proxy.goDown();
+      await until(() => chat.state.name === "offline");
+      assert.equal(await load(), "the plain bytes");
+      const [{ id }] = await store.read("media") as [CachedFile];
+      assert.doesNotMatch(Buffer.from((await store.read("parts", `media-${id}-0-`))[0]!).toString(), /plain/);
+    });
 
   it("decrypts the sealed messages that it has skipped, also those of epochs that it has missed", async () => {
     const [{ name: user, jwt }, bob, proxy] =

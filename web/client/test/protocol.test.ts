@@ -31,7 +31,7 @@ class FakeNode implements Socket {
     return this;
   }
 
-  letIn(nodes: string[] = [], features = ["exact_list"]): this {
+  letIn(nodes: string[] = [], features = ["exact_list", "compact"]): this {
     this.onopen!(undefined as never);
     return this.push({ id: 1, welcome: { nodes, features, deployment: "1", credit_sends: 999, credit_bytes: 1e6 } },
       { id: 2, session: { device: "d", token: "t", time: 5e15 } });
@@ -68,6 +68,17 @@ for (const [code, connections] of [["replaced", 2], ["displaced", 1], ["locked",
       (await node(i)).letIn().sendAway(code);
     await becomes(() => [chat.state.name, chat.state.code, nodes.length], ["refused", code, connections]);
   });
+
+test("a node that refuses a new field of the login before its welcome gets a login without it", async t => {
+  const { chat, node } = start(t);
+  const first = await node(0);
+  first.onopen!(undefined as never);
+  first.push({ id: 2, error: { code: "malformed", text: "'compact' is not a known field" } })
+    .push({ id: 1, welcome: { nodes: [], features: ["exact_list"], deployment: "1" } });
+  const [login] = (await node(1)).letIn([], ["exact_list"]).got("login");
+  assert.deepEqual([login!.row_updates, "compact" in login!, "profiles" in login!], [true, false, false]);
+  await becomes(() => chat.state.name, "online");
+});
 
 test("counters begin at the session's time, and 64 sends are unanswered at most", async t => {
   const { chat, node } = start(t);
@@ -108,7 +119,10 @@ test("acknowledgements wait for a pause, a full batch, a request or the end, unl
       await settle();
     }
   }
-  await push(3);
+  await push(1);
+  assert.deepEqual(acknowledged(), []);
+  timers.mock.calls.find(x => x.arguments[1] === 20)!.arguments[0]!();
+  await push(2);
   assert.deepEqual(acknowledged(), [1]);
   timers.mock.calls.find(x => x.arguments[1] === 100)!.arguments[0]!();
   await push(33);
@@ -134,21 +148,21 @@ test("a device that comes back asks for the changes of its list, and drops remov
     from.push({ id: asked()!.id, conversations: page });
   }
   const stores = (cursor: string) => becomes(async () => (await chat.store.read("identity"))[0]?.listed, cursor);
-  const first = (await node(0)).letIn([], ["changes", "exact_list"]);
+  const first = (await node(0)).letIn([], ["changes", "exact_list", "compact"]);
   await chat.settled();
   first.push({ conversation: row("a") }).close();
-  const second = (await node(1)).letIn([], ["changes", "exact_list"]);
+  const second = (await node(1)).letIn([], ["changes", "exact_list", "compact"]);
   await answer(second, undefined, { conversations: [], cursor: "1" });
   await stores("1");
   second.close();
-  const third = (await node(2)).letIn([], ["changes", "exact_list"]);
+  const third = (await node(2)).letIn([], ["changes", "exact_list", "compact"]);
   await answer(third, "1", { conversations: [row("b")], cursor: "2", more_changes: true });
   await answer(third, "2", { conversations: [], cursor: "3", removed: ["a"] });
   const stored = async () => (await chat.store.read("list")).map(x => x.conversation);
   await becomes(stored, ["b"]);
   await stores("3");
   third.close();
-  const fourth = (await node(3)).letIn([], ["changes", "exact_list"]);
+  const fourth = (await node(3)).letIn([], ["changes", "exact_list", "compact"]);
   await answer(fourth, "3", { conversations: [row("d")], cursor: "4", too_old: true });
   await becomes(stored, ["d"]);
 });
@@ -164,7 +178,7 @@ test("only a node with the feature apps gets its fields", async t => {
   await assert.rejects(chat.createRoom("r", [], { history: "shared" }), { code: "unsupported" });
   assert.deepEqual([...older.got("change_room"), ...older.got("create_room")], []);
   older.close();
-  const newer = (await node(1)).letIn([], ["apps", "exact_list"]);
+  const newer = (await node(1)).letIn([], ["apps", "exact_list", "compact"]);
   await becomes(() => newer.got("history").map(x => x.shared), [true]);
 });
 

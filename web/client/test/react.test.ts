@@ -55,6 +55,22 @@ suite("the hooks", () => Promise.all([browser.close(), node.remove()]), () => {
     assert.deepEqual(faults, []);
   });
 
+  it("say why a room shows no messages until the user joins it, and take a new direct chat as empty", async () => {
+    const [ada, bob] = [await User.create(node), await User.create(node)];
+    const { room } = await bob.http<{ room: string }>("POST", "rooms", { title: "Open", access: "open" });
+    const page = await browser.newPage();
+    const shows = (id: string, text: string) => becomes(() => page.locator(`#${id}`).textContent(), text);
+    const open = (query: string) => page.goto(`${site}/?url=${node.url}&user=${ada.name}&jwt=${ada.jwt}&${query}`);
+
+    await open(`peer=${bob.name}`);
+    await shows("messages", "");
+    assert.equal(await page.locator("#error").textContent(), "");
+    await open(`room=${room}`);
+    await shows("error", "unknown_conversation");
+    await ada.http("PUT", `rooms/${room}/members/me`);
+    await shows("error", "");
+  });
+
   it("name the provider that is missing", () => {
     assert.throws(() => renderToString(createElement(() => useConnection().name)), /need a <ChatProvider>/);
   });

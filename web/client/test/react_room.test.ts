@@ -91,6 +91,7 @@ suite("the hooks of a room", () => Promise.all([bob.close(), browser.close(), no
     await room.invite(["eve"]);
     await room.pin(root);
     await gives(() => [results.members.members.length, results.room.pins.map(x => x.text)], [3, ["roses"]]);
+    await gives(() => [results.watch.watching?.member, results.watch.watching?.members], [true, 3]);
     await room.changeMembers(["ada"], { role: "admin" });
     await gives(() => [results.members.me?.role, results.pins], ["admin", true]);
     await backend("PUT", "users/@ada", { rights: "guest" });

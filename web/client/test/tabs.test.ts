@@ -8,7 +8,7 @@ import { Proxy } from "../../test/proxy.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
-import type { Presence } from "../src/index.js";
+import type { Presence, Said } from "../src/index.js";
 import { Tab } from "./support/tab.js";
 
 const [node, browser] = await Promise.all([startJwtNode(), openBrowser()]);
@@ -71,6 +71,17 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
 
     await first.page.close();
     await becomes(async () => [...await socketsOf(second), proxy.openStreams, await ada.devices()], [1, 1, 1]);
+  });
+
+  it("a tab that opens later loads a file whose link has ended, and stores none of it", async () => {
+    const { bob, open, first } = await setUp();
+    await first.run((bot, peer) => bot.chat.with(peer).sendFile(new File(["the bytes"], "a.txt")), bob.name);
+    const [{ file }] = await bob.history(`@${await first.run(bot => bot.chat.user)}`) as [Said];
+    const ended = { ...file!, url: file!.url!.replace(/~\d+~/, "~1700006400~") };
+    assert.equal((await fetch(node.url + ended.url)).status, 401);
+    const second = await open();
+    await becomes(() => second.run(async (bot, x) => (await bot.chat.media(x))?.text(), ended), "the bytes");
+    await becomes(() => second.run(bot => bot.chat.store.read("parts")), []);
   });
 
   it("a revocation, a sign-in and a logout hold for all tabs", async () => {

@@ -11,6 +11,7 @@ import { currentRoute, hrefOf, type Route } from "./route.js";
 import { Actors } from "./screens/actors.js";
 import { Backups } from "./screens/backups.js";
 import { Cluster } from "./screens/cluster.js";
+import { Jobs } from "./screens/jobs.js";
 import { Keys } from "./screens/keys.js";
 import { Latency } from "./screens/latency.js";
 import { Log } from "./screens/log.js";
@@ -33,6 +34,7 @@ const screens: [name: string, icon: IconName, view: FunctionComponent<Route>][] 
   ["actors", "list", Actors],
   ["trace", "forward", Trace],
   ["cluster", "copy", Cluster],
+  ["jobs", "clock", Jobs],
   ["tenants", "pin", Tenants],
   ["users", "people", Users],
   ["rooms", "chat", Rooms],

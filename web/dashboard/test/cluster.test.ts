@@ -68,6 +68,8 @@ suite("the dashboard of a cluster", () => Promise.all([browser.close(), ...nodes
     await operator.goTo("Actors");
     await operator.sees("The actors of node 3 are missing");
     await operator.sees("The figures lack node 3");
+    await operator.goTo("Jobs");
+    await operator.sees("No jobs from node 3");
   });
 
   test("it shows round trips, the preferred zone, and a zone with majorities", async () => {

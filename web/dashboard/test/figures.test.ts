@@ -92,6 +92,7 @@ test("each alert fires in the page for its own trouble, and for no other", () =>
     ParleyAnswersSlowly: grown({ parley_stage_duration_seconds: { answer: { 1e6: 0, 2e6: 100 } } }),
     ParleyOverloaded: grown({ parley_requests_refused_total: { overloaded: 6, no_credit: 6 } }),
     ParleyFewFilesLeft: firing({ process_open_fds: 95, process_max_fds: 100 }),
+    ParleyJobStalled: firing({ parley_jobs_stalled_seconds: { erase: 901, wipe: 0 } }),
     ParleyBackupOld: firing({ parley_backup_last_timestamp_seconds: now / 1e6 - 3 * 86_400 }),
     ParleyBackupNotVerified: firing({ parley_backup_verify_failed: 1 }),
     ParleyBackupFailed: firing({ parley_backup_failed: 1 }),
@@ -102,6 +103,7 @@ test("each alert fires in the page for its own trouble, and for no other", () =>
     ParleyUploadsRefused: firing({ parley_uploads_refused: 1 }),
     ParleyUnfitToLead: firing({ parley_unfit_to_lead: 1 }),
     ParleyCertificateEnds: firing({ parley_certificate_expires_timestamp_seconds: { clients: now / 1e6 + 86_400 } }),
+    ParleyKeyExpires: firing({ parley_key_expires_timestamp_seconds: { api: now / 1e6 + 86_400 } }),
     ParleyWithoutLeader: firing({ parley_groups_without_leader: 2 }),
     ParleyElectionsFrequent: grown({ parley_elections_total: 600 }),
     ParleyReplicaLags: firing({ parley_replica_lag_entries: 1001 }),
@@ -120,6 +122,7 @@ test("each alert fires in the page for its own trouble, and for no other", () =>
   };
   assert.deepEqual(found, Object.fromEntries(Object.keys(rules).map(name => [name, [name]])));
   assert.deepEqual(grown({ parley_files_bucket_failures_total: 1 }, 6), []);
+  assert.deepEqual(firing({ parley_jobs_stalled_seconds: { erase: 900, wipe: 900 } }), []);
   assert.deepEqual(grown({ parley_push_results_total: { "ios refused": 2, "ios sent": 2 } }), []);
 });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -9,6 +9,7 @@ import { test } from "node:test";
 
 import axe from "axe-core";
 
+import { directId, userId } from "../../client/src/index.js";
 import { openBrowser } from "../../test/browser.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
@@ -27,6 +28,13 @@ const newRoom = async (title: string) => (await eve.http<{ room: string }>("POST
 async function report(text: string): Promise<void> {
   const { seq } = await eve.send(ada, text);
   await ada.http("POST", "reports", { conversation: "@eve", seqs: [seq], reason: "spam", text });
+}
+
+async function asBackend(method: string, path: string): Promise<void> {
+  const token = readFileSync(`${node.dataDir}/service.token`, "utf8").trim();
+  const headers = { Authorization: `Bearer service~${token}` };
+  const answer = await fetch(`${node.url}/v1/${path}`, { method, headers });
+  assert.ok(answer.ok, await answer.text());
 }
 
 async function end(): Promise<void> {
@@ -168,6 +176,22 @@ suite("the dashboard of one node", end, () => {
     await operator.goTo("Push");
     await operator.act("Switch off");
     await operator.row("Push apps", /web\s*off/).waitFor();
+  });
+
+  test("a job is shown with what it waits for, until it has finished", async () => {
+    const troll = await User.create(node, "troll");
+    const { seq } = await troll.send(ada, "an insult");
+    await ada.http("POST", "reports", { conversation: "@troll", seqs: [seq], reason: "spam" });
+    await asBackend("POST", "users/@troll/erasure");
+    const operator = await open(`${node.dataDir}/viewer.key`);
+    await operator.goTo("Jobs");
+    const job = operator.row("Jobs", userId("troll")).filter({ hasText: /^Erase.*the deletion of a case/ });
+    await job.waitFor();
+    const age = job.locator("td:nth-last-child(5)"); // Any job of a tenant adds a column before it.
+    assert.match(await age.innerText(), /^(< 1 s|[\d.]+ (s|min))$/);
+    await operator.picture("jobs");
+    await asBackend("DELETE", `conversations/${directId("ada", "troll")}/cases/${seq}`);
+    await operator.sees("No job is running.");
   });
 
   test("a backup is made and verified, and ends its alert", async () => {

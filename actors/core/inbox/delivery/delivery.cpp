@@ -1,5 +1,6 @@
 #include "actors/core/inbox/delivery/delivery.hpp"
 
+#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "schema/assertion.hpp"
 #include "schema/backoff.hpp"
@@ -94,6 +95,8 @@ void delivery::take(const new_messages& x, list_entry& known) {
     known.own_upto += message.seq == known.own_upto + 1;
     if (message.seq <= known.head)
       continue;
+    if (message.ordinal != known.head_ordinal || state_.format < record::format_with_channels)
+      known.head_sort_time = message.time;
     known.head = message.seq;
     known.head_ordinal = message.ordinal;
     known.head_time = message.time;
@@ -109,6 +112,7 @@ void delivery::take(const new_messages& x, list_entry& known) {
     if (!needs_room_row)
       for (auto& message : x.what->messages)
         offer(to, id, known, p, message, x.what->messages.size());
+    introduce_senders(to);
     fall_behind(to, id, known, p);
     catch_up(to);
   }
@@ -148,6 +152,14 @@ void delivery::offer(online_device& to, conversation_id id, const list_entry& x,
   auto& frames = state_.out->parcel_for(to.who->session).frames;
   frames.reserve(in_a_row);
   frames.push_back({0, message.bytes});
+  if (to.who->profiles && message.sender && message.sender != state_.id
+      && to.profiles.add(message.sender))
+    new_senders_.push_back(message.sender);
+}
+
+void delivery::introduce_senders(const online_device& to) {
+  if (!new_senders_.empty())
+    push_profiles(state_, io_, to.who, std::exchange(new_senders_, {}));
 }
 
 void delivery::fall_behind(online_device& to, conversation_id id) {
@@ -237,6 +249,7 @@ void delivery::take_page(const loading_page& page, const rows& x) {
            message.counter, without_unseen_edit(row.value, view, known.first)},
           x.results[0].size());
   }
+  introduce_senders(*to);
   auto moved = p.sent != page.sent || known.first != first;
   if (!stale && !moved && to->window.empty()) {
     heads_.doubt(known);

@@ -58,6 +58,7 @@ private:
   /// Pushes the message if it is the next one. It is one of `in_a_row` that are offered together.
   void offer(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
              const stored_message& message, size_t in_a_row);
+  void introduce_senders(const online_device& to);
 
   void announce(online_device& to, conversation_id id, const list_entry& x, device_progress& p,
                 seq_t known);
@@ -75,6 +76,7 @@ private:
   conversation_heads& heads_;
   cursor_writer& cursors_;
   receipt_queue& receipts_;
+  std::vector<user_id> new_senders_; ///< From offer() to introduce_senders().
 };
 
 } // namespace parley::core

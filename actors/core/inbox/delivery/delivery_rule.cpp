@@ -92,6 +92,8 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
                             stay.first, stay.last,  {}};
   result.mentions = result.unread == 0 ? 0 : x.counted.mentions;
   result.active = x.active();
+  result.sort_time = x.sort_time();
+  result.thread_mentions = x.thread_mentions;
   result.pinned = x.box.settings.pinned;
   result.muted_until = x.box.settings.muted_until;
   result.hidden = x.hidden();
@@ -101,6 +103,11 @@ wire::conversation describe(conversation_id id, const list_entry& x) {
   result.unread_from = x.box.settings.unread_from;
   result.notify = x.box.settings.notify;
   return result;
+}
+
+wire::counts counts_of(conversation_id id, const list_entry& x) {
+  auto row = describe(id, x);
+  return {id, row.head, row.read, row.unread, row.mentions, row.unread_from};
 }
 
 wire::conversation describe_to(online_device& to, conversation_id id, const list_entry& x) {

@@ -49,6 +49,9 @@ void learn_first(list_entry& of, const std::vector<row>& conversation);
 /// What clients see of a conversation.
 wire::conversation describe(conversation_id id, const list_entry& x);
 
+/// Returns the part of that row which a read mark changes.
+wire::counts counts_of(conversation_id id, const list_entry& x);
+
 /// The same for one device, with the place where it goes on. It passes over what lies before the
 /// stay that it is told of: while it is behind in an earlier one, that is the one.
 wire::conversation describe_to(online_device& to, conversation_id id, const list_entry& x);

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/inbox/delivery/device_window.hpp"
+#include "actors/core/inbox/people/sent_profiles.hpp"
 #include "actors/core/mail/actions.hpp"
 
 #include <algorithm>
@@ -46,7 +47,8 @@ struct online_device {
   std::unordered_map<conversation_id, device_progress> conversations;
   std::vector<user_id> unsaid;  ///< Whose presence changed while the device was slow.
   std::vector<user_id> watched; ///< Users of whom it wants to be told.
-  time_us away_since = 0;       ///< When it was used before this login.
+  sent_profiles profiles;
+  time_us away_since = 0; ///< When it was used before this login.
   uint64_t login_request = 0;
   std::string token;                    ///< For the answer to a login by password.
   uint64_t seeded_at = 0;               ///< As in record::device.

@@ -4,13 +4,16 @@
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
-#include "actors/core/inbox/list/index_writer.hpp"
+#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
+#include "actors/core/jobs/orders.hpp"
+#include "actors/core/jobs/steps.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/requests.hpp"
+#include "schema/rows/row_kinds.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -36,11 +39,27 @@ std::optional<wire::contact_change> end_of(const record::contact& x) {
   return std::nullopt;
 }
 
+/// An erasure deletes those in which no person remains. A note does not say what its conversation
+/// is.
+void note_chats(job_host& host, const std::vector<row>& page) {
+  if (host.format() < record::format_with_jobs)
+    return;
+  for (auto& x : page) {
+    auto box = row_kinds::kind{"mailbox"}.has(x.key.bytes())
+                 ? record::decode<record::mailbox>(x.value.bytes())
+                 : std::nullopt;
+    if (!box || box->kind == wire::conversation_kind::direct)
+      host.changes().put(keys::closed_chat(host.owner(), keys::conversation_at_end(x.key.bytes())),
+                         record::encode(record::counter{1}));
+  }
+}
+
 } // namespace
 
-account_closing::account_closing(inbox_state& state, inbox_io& io, known_devices& devices,
-                                 user_contacts& contacts, known_devices::disconnect disconnect)
-    : state_(state), io_(io), devices_(devices), contacts_(contacts),
+account_closing::account_closing(inbox_state& state, inbox_io& io, writer_jobs& jobs,
+                                 known_devices& devices, user_contacts& contacts, pushes& push,
+                                 known_devices::disconnect disconnect)
+    : state_(state), io_(io), jobs_(jobs), devices_(devices), contacts_(contacts), pushes_(push),
       disconnect_(std::move(disconnect)) {
   // nop
 }
@@ -56,23 +75,24 @@ void account_closing::decide(const waiting_request& x, const wire::close_account
       x, forbidden("this is the account of a service", "an operator can close it with parleyctl"));
   auto online = state_.devices_online();
   close([this, x, online](effect change) {
-    io_.commit_for(x, std::move(change), [this, x, online] {
+    io_.commit_for(x, io_.audited(x, std::move(change)), [this, x, online] {
       io_.answer(x, wire::done{});
       disconnect_(online, ec::revoked);
     });
   });
 }
 
-void account_closing::execute(uint64_t ticket, const close_for_good&) {
+void account_closing::execute(const command& order, const close_for_good&) {
+  auto ticket = order.ticket;
   if (state_.failed())
     return state_.out->outcomes.push_back({ticket, state_.failure});
   if (!state_.is_open()) // Said only when the closing is durable.
     return io_.commit(
       {}, [this, ticket] { state_.out->outcomes.push_back({ticket, ec::unknown_user}); });
   auto online = state_.devices_online();
-  close([this, ticket, online](effect change) {
-    io_.commit(std::move(change), [this, ticket, online] {
-      state_.out->outcomes.push_back({ticket, ec::none});
+  close([this, &order, ticket, online](effect change) {
+    io_.commit(io_.audited(order, std::move(change)), [this, ticket, online] {
+      state_.out->outcomes.push_back({ticket, ec::none, state_.with_tenant({})});
       disconnect_(online, ec::revoked);
     });
   });
@@ -108,7 +128,10 @@ void account_closing::close(const std::function<void(effect)>& write) {
     change.put(x.key, std::move(x.value));
   io_.tell_webhooks(event_type::user_deleted, std::move(about));
   write(std::move(change));
-  io_.commit({}, std::move(tell));
+  io_.commit({}, [this, tell] {
+    tell();
+    announce_profile_change(state_);
+  });
 }
 
 void account_closing::on(const closing_due& x) {
@@ -118,30 +141,63 @@ void account_closing::on(const closing_due& x) {
                                   outbox_confirmed{x.conversation, x.version, state_.id});
   if (state_.is_open()) // The row came before the account's, which is not there.
     return;
-  contacts_.when_known([this, x] { leave_all(x); });
+  contacts_.when_known([this, x] {
+    departure_.reset(); // A request that was lost is made again.
+    jobs_.runner.start(make_job(), {x.conversation, x.version, state_.id});
+    jobs_.runner.wake();
+  });
 }
 
-/// Begins anew with what is left, so a request that was lost is made again.
-void account_closing::leave_all(closing_due x) {
-  departure left{x};
-  for (auto& [id, known] : state_.list)
-    if (known.box.kind != wire::conversation_kind::direct && known.box.left == 0)
-      left.to_ask.emplace(id, std::nullopt);
-  contacts_.any([&](const record::contact& y) {
-    if (auto what = end_of(y))
-      left.to_ask.emplace(direct_conversation(state_.id, y.user), contact_end{y.name, *what});
-    return false;
-  });
+/// The rooms recall what the user wrote, and forget the name. The account loses it last.
+job account_closing::make_job() {
+  job result{.kind = record::job_kind::close_account,
+             .of = in_hex(state_.id),
+             .tenant = state_.account->tenant,
+             .uses_reserve = true,
+             .may_park = true,
+             .awaits = [](const record::outbox& x) { return x.wipe.forget && !x.wiped.empty(); },
+             .steps = {{"leave rooms and contacts", [this](step_input in) { return leave(in); }}}};
+  auto& steps = result.steps;
+  std::ranges::move(order_wipes(state_.id, all_traces_of(state_.id)), std::back_inserter(steps));
+  steps.insert(
+    steps.end(),
+    {for_each_page("note direct chats", {keys::mailboxes(state_.id), keys::unlisted(state_.id)},
+                   note_chats),
+     erase_rows("delete rows", keys::rows_to_erase(state_.id)),
+     once("forget the name", [this](job_host& host) { erase_the_rest(host); }),
+     await_outbox("wait for the wipes"),
+     once("tell the devices of others", [this](job_host&) { announce_profile_change(state_); })});
+  return result;
+}
+
+progress account_closing::leave(step_input in) {
+  if (!departure_) {
+    departure_ = std::make_unique<departure>();
+    for (auto& [id, known] : state_.list)
+      if (known.box.kind != wire::conversation_kind::direct && known.box.left == 0)
+        departure_->to_ask.emplace(id, std::nullopt);
+    contacts_.any([this](const record::contact& y) {
+      if (auto what = end_of(y))
+        departure_->to_ask.emplace(direct_conversation(state_.id, y.user),
+                                   contact_end{y.name, *what});
+      return false;
+    });
+    leave_more();
+  }
+  if (!departure_->asked.empty() && !has_ordered_wipes())
+    return progress::wait_for("conversation " + in_hex(*departure_->asked.begin()));
   departure_.reset();
-  if (left.to_ask.empty())
-    return finish(x);
-  departure_ = std::make_unique<departure>(std::move(left));
-  leave_more();
+  is_wiping_ = true;
+  if (state_.format >= record::format_with_jobs && !state_.account->name.empty()) {
+    state_.account->wiping = true; // A later life may go on behind this step.
+    in.host.changes().put(keys::account(state_.id), record::encode(*state_.account));
+  }
+  return progress::next_step();
 }
 
 /// The answers come as changes of the list, and of the contacts.
 void account_closing::leave_more() {
-  auto& [due, to_ask, asked] = *departure_;
+  auto& [to_ask, asked] = *departure_;
   while (!to_ask.empty() && asked.size() < limits::left_at_once) {
     auto next = to_ask.extract(to_ask.begin());
     asked.insert(next.key());
@@ -155,10 +211,12 @@ void account_closing::leave_more() {
 void account_closing::go_on(conversation_id changed) {
   if (!departure_ || departure_->asked.erase(changed) + departure_->to_ask.erase(changed) == 0)
     return;
-  if (departure_->asked.empty() && departure_->to_ask.empty())
-    leave_all(departure_->due);
-  else
-    leave_more();
+  jobs_.runner.note_progress(record::job_kind::close_account);
+  leave_more();
+  if (departure_->asked.empty()) {
+    departure_.reset();
+    jobs_.runner.wake();
+  }
 }
 
 void account_closing::ask(conversation_id room, const wire::client_body& what) const {
@@ -190,54 +248,17 @@ std::vector<record::outbox> account_closing::farewells() const {
   return rows;
 }
 
-record::wipe account_closing::wipe() const {
-  auto order = all_words_of(state_.id, 0);
-  order.forget = true;
-  return order;
-}
-
-/// The notices for the user and the events about them lie in the user's shard.
-record::outbox account_closing::order_for_own_copies() const {
-  record::outbox row;
-  row.wipe = wipe();
-  row.holders = {nobody_in(shard_of(state_.id))};
-  return row;
-}
-
-/// The rooms recall what the user wrote, and forget the name. The account loses it last: a later
-/// life that still finds it begins again.
-void account_closing::finish(const closing_due& x) {
-  if (std::exchange(finishing_, true))
-    return;
-  if (state_.account->name.empty()) // Only the confirmation was lost.
-    return erase_notes(x);
-  order_wipes(state_, io_, wipe(), [this, x](size_t) { erase_notes(x); });
-}
-
-void account_closing::erase_notes(const closing_due& x) {
-  auto read_the_rest = [this, x] {
-    io_.load({{keys::online_sessions(state_.id)},
-              {keys::invitations(state_.id)},
-              {keys::with_prefix(keys::reports_made(state_.id))}},
-             [this, x](const rows& found) { erase_the_rest(x, found); });
-  };
-  io_.erase_range(keys::unlisted(state_.id),
-                  [this, read_the_rest] { erase_list_index(state_, io_, read_the_rest); });
-}
-
-/// Of the user only the name's hash is left, so that nobody else takes it.
-void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
+/// Of the user only the name's hash is left, so that nobody else takes it. The notices for the user
+/// and the events about them lie in the user's shard.
+void account_closing::erase_the_rest(job_host& host) {
   auto& account = *state_.account;
-  effect change;
-  std::vector<record::outbox> last;
+  auto& change = host.changes();
+  pushes_.release_tokens();
   if (!account.name.empty()) {
-    last = farewells();
-    last.push_back(order_for_own_copies());
+    for (auto& row : farewells())
+      host.order(std::move(row));
+    host.order({.wipe = all_traces_of(state_.id), .holders = {nobody_in(shard_of(state_.id))}});
   }
-  auto tell_last = put_outbox(state_, std::move(last), change);
-  for (auto& rows : found.results)
-    for (auto& row : rows)
-      change.erase(row.key);
   for (auto id : state_.list.ids())
     change.erase(keys::mailbox(state_.id, id));
   contacts_.any([&](const record::contact& y) {
@@ -249,20 +270,15 @@ void account_closing::erase_the_rest(const closing_due& x, const rows& found) {
   account.list_log = {};
   account.list_index = {};
   account.created = account.last_seen = 0;
+  account.wiping = false;
   state_.mark_for_purge(change);
   change.put(keys::account(state_.id), record::encode(account));
-  io_.commit(std::move(change), [this, x, tell_last] {
-    finishing_ = false;
-    tell_last();
-    state_.out->tell_relay(shard_of(x.conversation),
-                           outbox_confirmed{x.conversation, x.version, state_.id});
-  });
 }
 
 // -- news that is too late ------------------------------------------------------------------
 
 bool account_closing::has_ordered_wipes() const noexcept {
-  return finishing_ || (state_.account && state_.account->name.empty());
+  return is_wiping_ || (state_.account && (state_.account->wiping || state_.account->name.empty()));
 }
 
 bool account_closing::turns_away(const membership_change& x) {
@@ -295,9 +311,10 @@ bool account_closing::turns_away(const contact_news& x) {
 void account_closing::wipe_late(const outbox_confirmed& news, std::vector<record::outbox> rows) {
   state_.use();
   auto& order = rows.emplace_back();
-  order.wipe = wipe();
+  order.wipe = all_traces_of(state_.id);
   order.wiped = {news.conversation};
   effect change;
+  change.frees = true; // An erasure waits for it.
   auto tell = put_outbox(state_, std::move(rows), change);
   io_.commit(std::move(change), [this, news, tell] {
     tell();

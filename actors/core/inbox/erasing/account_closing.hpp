@@ -2,6 +2,8 @@
 
 #include "actors/core/inbox/logins/known_devices.hpp"
 #include "actors/core/inbox/people/user_contacts.hpp"
+#include "actors/core/inbox/push/pushes.hpp"
+#include "actors/core/writer/writer_jobs.hpp"
 
 #include <functional>
 #include <map>
@@ -24,11 +26,11 @@ namespace parley::core {
 /// is answered by an order of its own.
 class account_closing {
 public:
-  account_closing(inbox_state& state, inbox_io& io, known_devices& devices, user_contacts& contacts,
-                  known_devices::disconnect disconnect);
+  account_closing(inbox_state& state, inbox_io& io, writer_jobs& jobs, known_devices& devices,
+                  user_contacts& contacts, pushes& push, known_devices::disconnect disconnect);
 
   void decide(const waiting_request& x, const wire::close_account& body);
-  void execute(uint64_t ticket, const close_for_good& x);
+  void execute(const command& order, const close_for_good& x);
 
   /// Closes the open account. `write` must commit the rows, and then disconnect the devices.
   void close(const std::function<void(effect)>& write);
@@ -52,31 +54,29 @@ private:
 
   /// Rooms and contacts that the user still has to leave, by their conversations.
   struct departure {
-    closing_due due;
     std::map<conversation_id, std::optional<contact_end>> to_ask{}; ///< Without a contact: a room.
     std::set<conversation_id> asked{};
   };
 
-  void leave_all(closing_due x);
+  job make_job();
+  progress leave(step_input in);
   void leave_more();
   void ask(conversation_id room, const wire::client_body& what) const;
   bool has_ordered_wipes() const noexcept;
-  record::wipe wipe() const;
-  record::outbox order_for_own_copies() const;
   record::outbox farewell_to(std::span<const user_id> users) const;
   void wipe_late(const outbox_confirmed& news, std::vector<record::outbox> rows = {});
   std::vector<record::outbox> farewells() const;
-  void finish(const closing_due& x);
-  void erase_notes(const closing_due& x);
-  void erase_the_rest(const closing_due& x, const rows& found);
+  void erase_the_rest(job_host& host);
 
   inbox_state& state_;
   inbox_io& io_;
+  writer_jobs& jobs_;
   known_devices& devices_;
   user_contacts& contacts_;
+  pushes& pushes_;
   known_devices::disconnect disconnect_;
   std::unique_ptr<departure> departure_;
-  bool finishing_ = false; ///< The relay may ask again meanwhile.
+  bool is_wiping_ = false; ///< Before format 14, the account does not say so.
 };
 
 } // namespace parley::core

@@ -1,13 +1,28 @@
 #include "actors/core/inbox/erasing/account_erasure.hpp"
 
 #include "actors/core/access/forbidden.hpp"
-#include "actors/core/inbox/erasing/erasing.hpp"
+#include "actors/core/inbox/file_pages.hpp"
+#include "actors/core/inbox/list/list_store.hpp"
+#include "actors/core/jobs/orders.hpp"
+#include "actors/core/jobs/steps.hpp"
+#include "schema/limits/jobs.hpp"
 #include "schema/limits/operators.hpp"
 #include "schema/tenants.hpp"
 
 #include <utility>
 
 namespace parley::core {
+
+account_erasure::account_erasure(inbox_state& state, inbox_io& io, writer_jobs& jobs,
+                                 account_closing& closing, owned_files& files,
+                                 known_devices::disconnect disconnect)
+    : state_(state), io_(io), jobs_(jobs), closing_(closing), files_(files),
+      disconnect_(std::move(disconnect)),
+      purge_(jobs.runner, record::job_order::verb::account_purged,
+             {[this] { return receipt(); },
+              [this](const record::erasure& x, effect& to) { put_receipt(x, to); }}) {}
+
+// -- the receipt ------------------------------------------------------------------------------
 
 void account_erasure::when_known(std::function<void()> then) {
   if (state_.account || has_read_receipt_)
@@ -16,154 +31,182 @@ void account_erasure::when_known(std::function<void()> then) {
            [this, then = std::move(then)](const rows& found) {
              if (!std::exchange(has_read_receipt_, true))
                for (auto& x : found.results[0])
-                 receipt_ = record::decode<record::erasure>(x.value.bytes()).value_or(receipt_);
+                 own_receipt_ =
+                   record::decode<record::erasure>(x.value.bytes()).value_or(own_receipt_);
              then();
            });
 }
 
-record::erasure& account_erasure::progress() {
-  return state_.account ? state_.account->erasure : receipt_;
+record::erasure& account_erasure::receipt() {
+  return state_.account ? state_.account->erasure : own_receipt_;
 }
 
-bool account_erasure::is_pending() {
-  return progress().requested != 0 && progress().finished == 0;
+void account_erasure::put_receipt(const record::erasure& x, effect& to) {
+  receipt() = x;
+  if (state_.account)
+    to.put(keys::account(state_.id), record::encode(*state_.account));
+  else
+    to.put(keys::erasure_receipt(state_.id), record::encode(x));
 }
 
 /// The inbox has already compared the tenant of an account.
 bool account_erasure::exists_for(const origin& asker) const {
-  return state_.account || (receipt_.requested != 0 && receipt_.tenant == tenant_tag(asker.tenant));
-}
-
-void account_erasure::put_progress(effect& to) {
-  if (state_.account)
-    to.put(keys::account(state_.id), record::encode(*state_.account));
-  else
-    to.put(keys::erasure_receipt(state_.id), record::encode(receipt_));
-}
-
-wire::erasure account_erasure::shown() {
-  using enum wire::erasure_state;
-  auto& x = progress();
-  if (x.finished == 0)
-    return {pending, x.requested};
-  wire::erasure result{x.retained != 0 ? retained : erased, x.requested, x.finished};
-  if ((x.retained & record::erasure::in_evidence) != 0)
-    result.retained_by.emplace_back("evidence");
-  if ((x.retained & record::erasure::in_events) != 0)
-    result.retained_by.emplace_back("events");
-  return result;
-}
-
-void account_erasure::decide(const waiting_request& x, const wire::erase_account&) {
-  when_known([this, x] { request(x); });
-}
-
-void account_erasure::request(const waiting_request& x) {
-  if (!exists_for(*x.from))
-    return io_.refuse(x, ec::unknown_user);
-  if (state_.account && state_.account->role == record::role::service)
-    return io_.refuse(
-      x, forbidden("this is the account of a service", "an operator can close it with parleyctl"));
-  if (is_pending())
-    return io_.answer_from_memory(x, shown());
-  progress().requested = state_.now.wall;
-  progress().finished = 0; // A repeat purges what was retained.
-  if (state_.is_open())
-    return closing_.close([this, &x](effect change) { begin(x, std::move(change)); });
-  effect change;
-  put_progress(change);
-  begin(x, std::move(change));
+  return state_.account
+         || (own_receipt_.requested != 0 && own_receipt_.tenant == tenant_tag(asker.tenant));
 }
 
 void account_erasure::decide(const waiting_request& x, const wire::get_erasure&) {
   when_known([this, x] {
     if (!exists_for(*x.from))
       return io_.refuse(x, ec::unknown_user);
-    if (progress().requested == 0)
+    if (receipt().requested == 0)
       return io_.refuse(x, {ec::not_found, "nobody has asked to erase this user"});
-    io_.answer_from_memory(x, shown());
+    io_.answer_from_memory(x, shown_erasure(receipt()));
+  });
+}
+
+void account_erasure::decide(const waiting_request& x, const wire::get_user_deletion&) {
+  when_known([this, x] {
+    if (!exists_for(*x.from))
+      return io_.refuse(x, ec::unknown_user);
+    if (state_.is_open())
+      return io_.refuse(x, {ec::not_found, "nobody has asked to delete this user"});
+    io_.commit_for(
+      x, {}, [this, x] { show_deletion(x, keys::outbox(same_bits<conversation_id>(state_.id))); });
+  });
+}
+
+/// The outbox tells whether the closing has ended, also of one that release 0.5.0 has begun.
+void account_erasure::show_deletion(const waiting_request& x, const key_range& outbox) {
+  io_.load({{outbox, limits::job_outbox_rows}}, [this, x, outbox](const rows& found) {
+    auto& page = found.results[0];
+    auto is_deleting = std::ranges::any_of(page, [](const row& y) {
+      auto order = record::decode<record::outbox>(y.value.bytes()).value_or(record::outbox{});
+      return order.closing || (order.wipe.forget && !order.wiped.empty());
+    });
+    if (!is_deleting && page.size() == limits::job_outbox_rows)
+      return show_deletion(x, behind(page, outbox));
+    auto shown = receipt();
+    shown.deletion = state_.account ? state_.account->closed : shown.requested;
+    auto job = is_deleting ? record::job_kind::close_account : record::job_kind::erase;
+    io_.answer_from_memory(x, shown_deletion(shown, is_deleting, jobs_.runner.waits_for(job)));
+  });
+}
+
+// -- the request ------------------------------------------------------------------------------
+
+void account_erasure::decide(const waiting_request& x, const wire::erase_account&) {
+  when_known([this, x] {
+    if (!exists_for(*x.from))
+      return io_.refuse(x, ec::unknown_user);
+    if (state_.account && state_.account->role == record::role::service)
+      return io_.refuse(x, forbidden("this is the account of a service",
+                                     "an operator can close it with parleyctl"));
+    request([this, &x](effect change, const std::function<void()>& then) {
+      io_.commit_for(x, io_.audited(x, std::move(change)), [this, x, then] {
+        io_.answer(x, shown_erasure(receipt()));
+        then();
+      });
+    });
+  });
+}
+
+void account_erasure::execute(uint64_t ticket, const repeat_erasure&) {
+  request([this, ticket](effect change, const std::function<void()>& then) {
+    io_.commit(std::move(change), [this, ticket, then] {
+      state_.out->outcomes.push_back({ticket, ec::none});
+      then();
+    });
   });
 }
 
 /// Any shard may once have had a copy of the user's name, so all are marked for the purge.
-void account_erasure::begin(const waiting_request& x, effect change) {
-  record::outbox copies;
-  copies.wipe = all_words_of(state_.id, 0);
-  copies.wipe.forget = true;
-  for (uint8_t i = 0; i < shard_count; ++i)
-    copies.holders.push_back(nobody_in({i}));
-  record::outbox reminder;
-  reminder.order.what = record::tenant_order::verb::erase_account;
-  reminder.ordered = {state_.id};
-  state_.mark_for_purge(change);
-  auto tell = put_outbox(state_, {std::move(copies), std::move(reminder)}, change);
-  io_.commit_for(x, std::move(change), [this, x, tell] {
-    tell();
-    io_.answer(x, shown());
-    disconnect_(state_.devices_online(), ec::revoked);
-  });
-}
-
-void account_erasure::take(const tenant_news& x) {
-  when_known([this, x] {
-    if (is_releasing_)
-      return;
-    if (x.what.what != record::tenant_order::verb::account_purged || !is_pending()
-        || progress().step != x.what.number)
-      return go_on(x.confirms);
-    is_releasing_ = true;
-    progress().retained = x.what.retained;
-    auto shard = shard_of(state_.id);
-    find_files(x.confirms, {keys::kept_files(shard, 0).from, keys::kept_files(shard, UINT8_MAX).to},
-               {});
-  });
-}
-
-void account_erasure::go_on(const outbox_confirmed& reminder) {
-  io_.commit({}, [this, reminder, now = progress()] {
-    if (now.requested == 0 || now.finished != 0)
-      state_.out->tell_relay(shard_of(reminder.conversation), reminder);
-    else
-      state_.out->erasures.push_back({reminder, now.step, now.files});
-  });
-}
-
-/// The rows of files are ordered by their hashes, so those of the whole shard are read.
-void account_erasure::find_files(const outbox_confirmed& reminder, const key_range& rest,
-                                 std::vector<file_id> found) {
-  io_.load({{rest, limits::conversations_at_once}},
-           [this, reminder, rest, files = std::move(found)](const rows& page) mutable {
-             for (auto& x : page.results[0])
-               if (keys::user_at_end(x.key.bytes()) == state_.id
-                   && files.size() < limits::erased_files_per_step)
-                 if (auto kept = record::decode<record::kept_file>(x.value.bytes());
-                     kept && kept->names == 0)
-                   files.push_back(kept->file.id());
-             auto more = inbox_io::rest_of(rest, page.results[0]);
-             if (more && files.size() < limits::erased_files_per_step)
-               find_files(reminder, more->range, std::move(files));
-             else
-               release(reminder, files);
-           });
-}
-
-void account_erasure::release(const outbox_confirmed& reminder, const std::vector<file_id>& files) {
-  auto note = [this, is_last = files.empty()](std::vector<std::string> hashes, effect& change) {
-    if (!is_pending()) // The tenant and the user were created again meanwhile.
-      return;
-    auto& now = progress();
-    ++now.step;
-    now.files = std::move(hashes);
-    if (is_last)
-      now.finished = state_.now.wall;
-    else
-      state_.mark_for_purge(change);
-    put_progress(change);
+void account_erasure::request(const std::function<void(effect, std::function<void()>)>& write) {
+  if (is_pending(receipt()) || is_releasing())
+    return write({}, [] {});
+  auto begin = [this, &write](effect change) {
+    purge_.request(state_.now.wall, change);
+    state_.mark_for_purge(change);
+    auto tell = put_outbox(state_,
+                           {{.wipe = all_traces_of(state_.id), .holders = all_shard_keepers()},
+                            order_for(state_.id, record::job_order::verb::erase_account)},
+                           change);
+    write(std::move(change), [this, tell] {
+      tell();
+      disconnect_(state_.devices_online(), ec::revoked);
+    });
   };
-  files_.release_at_once(files, note, [this, reminder] {
-    is_releasing_ = false;
-    go_on(reminder);
+  state_.is_open() ? closing_.close(begin) : begin({});
+}
+
+// -- the job ----------------------------------------------------------------------------------
+
+void account_erasure::take(const job_news& x) {
+  when_known([this, x] {
+    auto is_result = x.what.what == record::job_order::verb::account_purged;
+    if (is_result)
+      purge_.take(x.what);
+    jobs_.runner.start(make_job(), is_result ? outbox_confirmed{} : x.confirms);
   });
+}
+
+job account_erasure::make_job() {
+  auto result = purge_.make_job(
+    {await_outbox("wait for the closing"), delete_chats(), wait_for_events()}, {release_files()});
+  result.of = in_hex(state_.id);
+  result.tenant = state_.tenant();
+  return result;
+}
+
+/// The closing has noted the conversations that may be direct chats.
+job_step account_erasure::delete_chats() const {
+  auto order_page = [id = state_.id](job_host& host, const std::vector<row>& page) {
+    record::wipe what{.by = std::string{service_name}, .users = {id}, .ends_chat = true};
+    for (auto& order : wipes_in(conversations_in(page), what))
+      host.order(std::move(order));
+    for (auto& x : page)
+      host.changes().erase(x.key);
+  };
+  return for_each_page("delete chats without a person", keys::closed_chats(state_.id), order_page);
+}
+
+/// Otherwise its own `user.deleted` would end each erasure as `retained` at first.
+job_step account_erasure::wait_for_events() {
+  auto run = [this](step_input in) {
+    std::chrono::microseconds waited{state_.now.wall - receipt().requested};
+    return in.found[0].empty() || waited >= limits::erasure_waits_for_events
+             ? progress::next_step()
+             : progress::wait_for("the delivery of an event");
+  };
+  return {"let webhooks catch up", run, [id = state_.id](const record::job&) {
+            return std::vector<query>{{keys::person_events(id), 1}};
+          }};
+}
+
+/// Stops at the first page that has files which nothing names: the next purge deletes those.
+job_step account_erasure::release_files() {
+  auto run = [this](step_input in) {
+    if (is_releasing())
+      return progress::busy();
+    file_page page{state_.id, in.cursor.after, in.found};
+    if (std::exchange(release_, release::none) == release::none && !page.files.empty()) {
+      release_ = release::running;
+      auto add_to_receipt = [this](const std::vector<std::string>& hashes, effect& change) {
+        auto next = receipt();
+        next.files.insert(next.files.end(), hashes.begin(), hashes.end());
+        put_receipt(next, change);
+      };
+      files_.release_at_once(page.files, add_to_receipt, [this] { release_ = release::done; });
+      return progress::busy();
+    }
+    in.cursor.done += page.files.size();
+    if (!page.next || !receipt().files.empty())
+      return progress::next_step();
+    in.cursor.after = page.next->bytes();
+    return progress::again();
+  };
+  return {"release files", run,
+          [id = state_.id](const record::job& at) { return file_page::queries(id, at.after); }};
 }
 
 } // namespace parley::core

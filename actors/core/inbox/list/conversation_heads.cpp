@@ -143,6 +143,8 @@ list_entry* conversation_heads::take(const head& x) {
     return nullptr;
   }
   if (x.seq >= known.head || known.head_doubted) {
+    if (x.has_own || x.seq != known.head)
+      known.head_sort_time = x.sort_time != 0 ? x.sort_time : x.time;
     known.head = x.seq;
     known.head_ordinal = x.ordinal;
     known.head_time = x.time;

@@ -30,8 +30,9 @@ struct list_entry {
   seq_t head = 0;
   ordinal_t head_ordinal = 0;
   time_us head_time = 0;
-  bool head_known = false;   ///< Changed by conversation_list::set_head_known only.
-  bool head_doubted = false; ///< The next answer counts, also if it says less.
+  time_us head_sort_time = 0; ///< As in `head`.
+  bool head_known = false;    ///< Changed by conversation_list::set_head_known only.
+  bool head_doubted = false;  ///< The next answer counts, also if it says less.
   bool subscribed = false;
   bool outdated = false;    ///< The room has told of a change since its head was asked for.
   bool queued = false;      ///< It waits in the queue of conversation_heads.
@@ -53,6 +54,9 @@ struct list_entry {
   seq_t preview_upto = 0;  ///< ... up to this seq.
   device_id held_by;       ///< The device that disconnected last had all records ...
   seq_t held_upto = 0;     ///< ... up to this seq.
+
+  uint8_t thread_mentions = 0;     ///< Those that count under the user's present settings.
+  bool any_thread_mention = false; ///< Also one that does not.
 
   /// In a cluster: the shard is absent unless the room has answered by then. 0: no question is
   /// open.
@@ -110,6 +114,13 @@ struct list_entry {
   /// When something happened in it last.
   time_us active() const noexcept {
     return follows_head(box, head) ? head_time : box.since;
+  }
+
+  /// When its last message was written, or the user has joined it.
+  time_us sort_time() const noexcept {
+    if (follows_head(box, head))
+      return head_sort_time != 0 ? head_sort_time : head_time;
+    return box.sort_time != 0 ? box.sort_time : box.since;
   }
 
   /// Until something is written in it.
@@ -213,9 +224,11 @@ public:
 
   /// Other mentions count from now on: they are counted again.
   void forget_mentions() noexcept {
-    for (auto& [id, x] : *this)
+    for (auto& [id, x] : *this) {
+      x.outdated = x.outdated || x.any_thread_mention;
       if (x.counted.any_mention)
         x.counted = {.read = x.counted.read, .gone = x.counted.gone, .any_mention = true};
+    }
   }
 
   size_t known_heads() const noexcept {

@@ -11,6 +11,21 @@
 
 namespace parley::core {
 
+namespace {
+
+bool wants_counts(const waiting_request& x) {
+  const auto* mark = std::get_if<wire::read>(&x.what.body);
+  return mark != nullptr && mark->compact;
+}
+
+wire::server_body state_for(const waiting_request& x, conversation_id id, const list_entry& of) {
+  if (wants_counts(x))
+    return counts_of(id, of);
+  return describe(id, of);
+}
+
+} // namespace
+
 void conversation_requests::await_head(const waiting_request& x, conversation_id id,
                                        std::function<void()> then) {
   heads_.when_known({id}, [this, x, id, then = std::move(then)] {
@@ -148,7 +163,6 @@ void conversation_requests::put_box(effect& change, conversation_id id) {
   auto& known = state_.list.at(id);
   known.box.stamp.digest = 0; // Devices may see this state, also if the next change undoes it.
   state_.put_mailbox(change, id);
-  list_.push_soon(id);
   list_.expect_end_of_mute(known);
 }
 
@@ -171,16 +185,21 @@ void conversation_requests::tell_devices(conversation_id id, session_id except) 
 void conversation_requests::write_box(const waiting_request& x, conversation_id id) {
   effect change;
   put_box(change, id);
+  auto is_mark = wire::is_any<wire::read>(x.what.body);
+  if (is_mark)
+    list_.push_counts_soon(id, wants_counts(x) ? x.from->session : session_id{});
+  else
+    list_.push_soon(id);
   auto answer = [this, x, id] {
     counter_.count({id}, [this, x, id](bool) {
       tell_devices(id, x.from->session);
       if (auto& known = state_.list.at(id); io_.appends() == 0 && known.is_counted())
-        io_.answer(x, describe(id, known));
+        io_.answer(x, state_for(x, id, known));
       else
         show_state(x, id);
     });
   };
-  io_.commit_for(x, std::move(change), std::move(answer), wire::is_any<wire::read>(x.what.body));
+  io_.commit_for(x, std::move(change), std::move(answer), is_mark);
 }
 
 void conversation_requests::show_state(const waiting_request& x, conversation_id id) {
@@ -189,7 +208,7 @@ void conversation_requests::show_state(const waiting_request& x, conversation_id
     if (!ok)
       return io_.refuse(x, ec::retry);
     if (known.is_counted())
-      return io_.answer_from_memory(x, describe(id, known));
+      return io_.answer_from_memory(x, state_for(x, id, known));
     heads_.doubt(known);
     await_head(x, id, [this, x, id] { show_state(x, id); });
   });
@@ -217,6 +236,7 @@ void conversation_requests::mark_all_read(const waiting_request& x) {
       receipts_.add(id, known);
     }
     put_box(change, id);
+    list_.push_counts_soon(id);
     changed.push_back(id);
   }
   io_.commit_for(x, std::move(change), [this, x, changed] {

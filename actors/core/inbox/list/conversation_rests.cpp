@@ -106,7 +106,7 @@ bool conversation_rests::may_rest(conversation_id id, const list_entry& x) const
   auto has_mention = x.counted.any_mention && x.is_counted();
   auto is_reopened = x.box.kind == wire::conversation_kind::direct && x.box.left == 0
                      && x.box.joined > std::max<seq_t>(x.head, 1) && (x.head_known || x.head != 0);
-  return !is_reopened && !x.box.large && !x.box.settings.pinned
+  return !is_reopened && !x.box.large && !x.box.settings.pinned && !x.any_thread_mention
          && (x.unread() == 0 || !(mute_ends || has_mention)) && !pushes_.needs(id);
 }
 

@@ -21,11 +21,15 @@ std::vector<uint64_t> scopes_changed_by(const inbox_state& state, const list_ent
 
 } // namespace
 
+namespace {
+
 void erase_list_index(const inbox_state& state, inbox_io& io, std::function<void()> then) {
   io.erase_range(keys::list_views(state.id), [&state, &io, then = std::move(then)] {
     io.erase_range(keys::list_totals(state.id), then);
   });
 }
+
+} // namespace
 
 /// The account comes last, so the index counts only when all conversations are marked.
 void index_writer::create() {

@@ -72,7 +72,4 @@ private:
   bool is_creating_ = false;
 };
 
-/// Erases the rows of a user's index.
-void erase_list_index(const inbox_state& state, inbox_io& io, std::function<void()> then);
-
 } // namespace parley::core

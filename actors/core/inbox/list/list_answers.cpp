@@ -1,6 +1,7 @@
 #include "actors/core/inbox/list/list_answers.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/inbox/delivery/delivery_rule.hpp"
 #include "actors/core/inbox/list/list_page.hpp"
 #include "actors/core/inbox/queries/room_query.hpp"
 #include "actors/core/inbox/queries/wide_probes.hpp"
@@ -22,7 +23,8 @@ list_query query_of(const wire::list_conversations& x, uint64_t tenant) {
                     .unread = x.unread,
                     .current = x.current,
                     .tags = {x.tags.begin(), x.tags.end()},
-                    .title = std::string{x.title}};
+                    .title = std::string{x.title},
+                    .by_sort_time = x.by_sort_time};
   if (!x.tag.empty())
     result.tags.emplace(result.tags.begin(), x.tag);
   if (x.after)
@@ -32,6 +34,11 @@ list_query query_of(const wire::list_conversations& x, uint64_t tenant) {
     result.hidden = x.which == wire::conversation_list::hidden;
   }
   return result;
+}
+
+void drop_last_records(wire::conversations_page& page) {
+  for (auto& x : page.conversations)
+    x.last = {};
 }
 
 } // namespace
@@ -135,23 +142,32 @@ bool list_answers::keep_stale_rows(const waiting_request& x, start began,
 void list_answers::answer(const waiting_request& x, start began, const list_selection& found,
                           const std::shared_ptr<const list_changes>& changes) {
   auto& asked = std::get<wire::list_conversations>(x.what.body);
-  page_options options{wire::has_extra(asked.with, wire::with_data), asked.previews};
+  page_options options{wire::has_extra(asked.with, wire::with_data),
+                       asked.previews || asked.compact};
   if (changes && changes->are_known())
     options.revised_since = changes->since();
-  auto send = [this, x, began, found, changes,
-               which = asked.which](wire::conversations_page* page) {
+  auto send = [this, x, began, found, changes, which = asked.which, compact = asked.compact,
+               by_sort_time = asked.by_sort_time](wire::conversations_page* page) {
     if (page == nullptr)
       return io_.refuse(x, ec::retry);
     page->partial = state_.list.absent.since(began) != 0;
     if (page->partial && !keep_stale_rows(x, began, *page))
       return;
+    // A row that was read meanwhile has its new head, but the preview of the selected one.
+    for (size_t i = 0; i < page->conversations.size(); ++i)
+      if (const auto& row = (*found.rows)[i];
+          row.entry.head_known && page->conversations[i].head != row.entry.visible_head())
+        push_soon(row.id);
     page->more = page->more || found.more;
+    page->by_sort_time = by_sort_time;
     auto totals = found;
     if (!changes || !changes->are_known()) // Changed rows are not selected with the totals.
       totals.follow(*page);
     add_totals(totals, which == wire::conversation_list::shown, *page);
     auto cursor = changes ? changes->complete(*page) : std::string{};
     page->cursor = cursor;
+    if (compact)
+      drop_last_records(*page);
     io_.answer_from_memory(x, std::move(*page));
     rests_.after_list();
   };
@@ -166,6 +182,7 @@ void list_answers::add_totals(const list_selection& found, bool of_shown,
   to.unread = found.unread;
   to.muted_unread = found.muted_unread;
   to.mentions = static_cast<uint32_t>(found.mentions);
+  to.thread_mentions = static_cast<uint32_t>(found.thread_mentions);
   to.badge = pushes_.badge();
 }
 
@@ -233,11 +250,41 @@ void list_answers::push_soon(conversation_id id) {
   push_at_ = std::min(push_at_, state_.now.steady + limits::row_updates_every);
 }
 
+/// A row that is being read may have older counts, and arrive after the new ones.
+void list_answers::push_counts_soon(conversation_id id, session_id informed) {
+  for (const auto& x : state_.devices) {
+    if (!x.who->row_updates || (x.who->session == informed && !is_pushing_))
+      continue;
+    if (!x.who->compact || is_pushing_ || counts_to_push_.size() >= limits::page_rows)
+      return push_soon(id);
+    if (std::ranges::find(counts_to_push_, id) == counts_to_push_.end())
+      counts_to_push_.push_back(id);
+    push_at_ = std::min(push_at_, state_.now.steady + limits::row_updates_every);
+  }
+}
+
+/// Counts that are not at hand go with their whole rows.
+void list_answers::push_counts() {
+  for (auto id : std::exchange(counts_to_push_, {})) {
+    auto at = state_.list.find(id);
+    if (at == state_.list.end() || !at->second.head_known || at->second.outdated
+        || !at->second.is_counted() || state_.lists_tenants())
+      to_push_.insert(id);
+    else if (!to_push_.contains(id))
+      io_.commit({}, [this, bytes = wire::encode_answer(0, counts_of(id, at->second))] {
+        for (const auto& x : state_.devices)
+          if (x.who->row_updates && x.who->compact && x.cursors_loaded)
+            state_.out->answer(x.who->session, 0, bytes);
+      });
+  }
+}
+
 void list_answers::tick() {
   if (state_.now.trusted() >= unmute_at_)
     push_unmuted();
   if (is_pushing_ || state_.now.steady < push_at_)
     return;
+  push_counts();
   std::vector<conversation_id> which;
   while (!to_push_.empty() && which.size() < limits::page_rows)
     which.push_back(to_push_.extract(to_push_.begin()).value());
@@ -299,12 +346,23 @@ void list_answers::push_rows(const std::vector<conversation_id>& which,
   select_rows(state_, store_, {.tenant = tenant, .hidden = false}, read);
 }
 
-void list_answers::push_page(uint64_t tenant, const wire::conversations_page& page) {
-  io_.commit({}, [this, tenant, bytes = wire::encode_answer(0, page)] {
-    for (auto& x : state_.devices)
-      if (x.who->row_updates && x.cursors_loaded && state_.listed_tenant(*x.who) == tenant)
-        state_.out->answer(x.who->session, 0, bytes);
-  });
+/// The long form comes first, because the compact one changes the page.
+void list_answers::push_page(uint64_t tenant, wire::conversations_page& page) {
+  for (auto compact : {false, true}) {
+    auto wants_it = [this, tenant, compact](const online_device& x) {
+      return x.who->row_updates && x.who->compact == compact
+             && state_.listed_tenant(*x.who) == tenant;
+    };
+    if (std::ranges::none_of(state_.devices, wants_it))
+      continue;
+    if (compact)
+      drop_last_records(page);
+    io_.commit({}, [this, wants_it, bytes = wire::encode_answer(0, page)] {
+      for (const auto& x : state_.devices)
+        if (wants_it(x) && x.cursors_loaded)
+          state_.out->answer(x.who->session, 0, bytes);
+    });
+  }
 }
 
 } // namespace parley::core

@@ -38,6 +38,10 @@ public:
   /// The counts or the preview of a conversation may have changed.
   void push_soon(conversation_id id);
 
+  /// The user has only read the conversation. The device of the session `informed` gets the counts
+  /// in an answer.
+  void push_counts_soon(conversation_id id, session_id informed = {});
+
   /// The end of a timed mute changes the totals, so the row is pushed then.
   void expect_end_of_mute(const list_entry& x);
 
@@ -64,9 +68,10 @@ private:
   void add_totals(const list_selection& found, bool of_shown, wire::conversations_page& to) const;
   bool has_row_updates() const;
   void push_unmuted();
+  void push_counts();
   void push_rows(const std::vector<conversation_id>& which, std::vector<uint64_t> tenants,
                  start began);
-  void push_page(uint64_t tenant, const wire::conversations_page& page);
+  void push_page(uint64_t tenant, wire::conversations_page& page);
 
   inbox_state& state_;
   inbox_io& io_;
@@ -77,6 +82,7 @@ private:
   pushes& pushes_;
   rate_limit wide_rate_;
   std::set<conversation_id> to_push_;
+  std::vector<conversation_id> counts_to_push_;
   std::chrono::microseconds push_at_ = never;
   time_us unmute_at_ = wire::for_ever; ///< The next end of a timed mute.
   bool is_pushing_ = false;

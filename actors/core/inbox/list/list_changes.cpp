@@ -47,7 +47,7 @@ uint64_t digest_of_row(const list_entry& x) {
   uint64_t tags = 0;
   for (auto& tag : box.tags)
     tags += digest_of({}, tag);
-  auto mentions = x.unread() == 0 ? 0 : x.counted.mentions;
+  auto mentions = (x.unread() == 0 ? 0 : x.counted.mentions) + (uint64_t{x.thread_mentions} << 32);
   std::array<uint64_t, 10> numbers{x.visible_head(), box.read_seq, x.unread(),
                                    mentions,         box.joined,   box.left,
                                    box.sealed,       box.picture,  static_cast<uint64_t>(box.since),

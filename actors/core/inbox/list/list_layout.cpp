@@ -41,6 +41,7 @@ record::rest list_layout::rest_of(const list_entry& x, time_us now) {
                       .since = x.box.since,
                       .changed = x.box.stamp.changed,
                       .scopes = {scope_of(x.box.tenant, {})}};
+  result.sort_time = x.sort_time() != x.active() ? x.sort_time() : 0;
   for (auto& tag : x.box.tags)
     if (auto scope = scope_of(x.box.tenant, tag); std::ranges::count(result.scopes, scope) == 0)
       result.scopes.push_back(scope);
@@ -56,6 +57,7 @@ list_entry list_layout::entry_of(record::mailbox box) {
   result.head = result.preview_upto = rest.seq;
   result.head_ordinal = rest.ordinal;
   result.head_time = rest.time;
+  result.head_sort_time = rest.sort_time != 0 ? rest.sort_time : rest.time;
   result.revisions = rest.revisions;
   result.first = rest.first;
   result.delivered = rest.delivered;
@@ -73,8 +75,15 @@ std::vector<key> list_layout::keys_of(user_id user, conversation_id id, const re
   if (x.place >= record::list_place::guest_room)
     result.push_back(keys::list_entry(user, by_age(x.place), static_cast<uint64_t>(x.since), id));
   for (auto scope : x.scopes) {
-    result.push_back(
-      keys::list_entry(user, view_of(scope, x.group, false), newest_first(x.active), id));
+    auto add = [&](uint32_t view, time_us time) {
+      result.push_back(keys::list_entry(user, view, newest_first(time), id));
+    };
+    if (x.sort_time == 0) {
+      add(view_of(scope, x.group, false), x.active);
+    } else {
+      add(split_view_of(scope, x.group, false), x.active);
+      add(split_view_of(scope, x.group, true), x.sort_time);
+    }
     result.push_back(keys::list_entry(user, view_of(scope, x.group, true), 0, id));
   }
   return result;
@@ -84,18 +93,21 @@ record::list_totals list_layout::totals_in(const std::vector<row>& found) {
   record::list_totals result;
   for (auto& x : found)
     result = record::decode<record::list_totals>(x.value.bytes()).value_or(result);
-  for (auto sums : {&result.conversations, &result.unread, &result.muted_unread})
+  for (auto sums :
+       {&result.conversations, &result.unread, &result.muted_unread, &result.with_sort_time})
     sums->resize(groups);
   return result;
 }
 
 void list_layout::add(record::list_totals& to, const record::rest& x) {
   ++to.conversations[x.group % groups];
+  to.with_sort_time[x.group % groups] += x.sort_time != 0;
   (x.muted ? to.muted_unread : to.unread)[x.group % groups] += x.unread;
 }
 
 void list_layout::subtract(record::list_totals& from, const record::rest& x) {
   --from.conversations[x.group % groups];
+  from.with_sort_time[x.group % groups] -= x.sort_time != 0;
   (x.muted ? from.muted_unread : from.unread)[x.group % groups] -= x.unread;
 }
 

@@ -14,6 +14,9 @@ namespace parley::core {
 // A conversation is in one scope for the whole list, and in one for each of its tags. Within a
 // scope it is in one of eight groups. Each group has a view ordered by activity, a view ordered by
 // id, and its totals. A page merges the views of the groups that its filter accepts.
+//
+// The view by activity serves both orders, because most conversations end with a message. One whose
+// sort time differs is in two further views instead, one for each order.
 namespace list_layout {
 
 /// The bits of a group.
@@ -23,10 +26,11 @@ inline constexpr uint8_t unread = 4;
 inline constexpr uint8_t groups = 8;
 
 /// The views that belong to no scope.
-inline constexpr uint32_t active = 16;  ///< Conversations that were written after their last rest.
-inline constexpr uint32_t rested = 17;  ///< Ordered by the number of the rest.
-inline constexpr uint32_t changed = 18; ///< Ordered by the version of the list.
-inline constexpr uint32_t alerts = 21;  ///< The totals of notifications (alert_summary.hpp).
+inline constexpr uint32_t active = 16;   ///< Conversations that were written after their last rest.
+inline constexpr uint32_t rested = 17;   ///< Ordered by the number of the rest.
+inline constexpr uint32_t changed = 18;  ///< Ordered by the version of the list.
+inline constexpr uint32_t alerts = 21;   ///< The totals of notifications (alert_summary.hpp).
+inline constexpr uint32_t contacts = 22; ///< The rows of a contact_index.
 
 /// The view of guest rooms or of past conversations, oldest first.
 constexpr uint32_t by_age(record::list_place x) noexcept {
@@ -36,6 +40,10 @@ constexpr uint32_t by_age(record::list_place x) noexcept {
 /// Two scopes may share a view, so readers check each row against their filter.
 constexpr uint32_t view_of(uint64_t scope, uint8_t group, bool by_id) noexcept {
   return static_cast<uint32_t>(scope << 8) | (by_id ? groups : 0u) | group;
+}
+
+constexpr uint32_t split_view_of(uint64_t scope, uint8_t group, bool by_sort_time) noexcept {
+  return view_of(scope, group, false) | (by_sort_time ? 64u : 32u);
 }
 
 /// The number under which a view that is ordered by activity has this time.

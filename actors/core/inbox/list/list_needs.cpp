@@ -22,7 +22,7 @@ void list_needs::add(const inbox_event& x) {
         add(*event.from, item);
     } else if constexpr (std::same_as<T, membership_change> || std::same_as<T, contact_news>) {
       add_entry(event.conversation);
-    } else if constexpr (std::same_as<T, wipe_order> || std::same_as<T, tenant_news>) {
+    } else if constexpr (std::same_as<T, wipe_order> || std::same_as<T, job_news>) {
       add_entry(event.confirms.conversation);
     } else if constexpr (std::same_as<T, absence_note>) {
       if (state_.devices.empty())

@@ -6,13 +6,15 @@
 #include "schema/limits/requests.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace parley::core {
 
 namespace {
 
-/// The search in one conversation.
+/// The search in one conversation. It scans back from the head. Only a message of the timeline
+/// raises the ordinal, so a binary search finds the start of a long run of other records.
 class preview_search {
 public:
   explicit preview_search(list_row& of) : row_(&of), next_(of.entry.visible_head()) {
@@ -25,6 +27,8 @@ public:
       return to.add({keys::messages(id, now_.edits.back(), now_.edits.back())}, records_);
     if (is_done())
       return;
+    if (run_)
+      return to.add({keys::messages(id, middle_of_run(), middle_of_run())}, records_);
     if (scanned_ == 0)
       to.add(query::of_row(keys::conversation(id)), room_);
     from_ = next_ - std::min<seq_t>(next_, window_) + 1;
@@ -43,6 +47,8 @@ public:
       return take_edit();
     if (is_done())
       return;
+    if (run_)
+      return narrow_run();
     if (auto room = only_row<record::conversation>(std::exchange(room_, {}))) {
       view_ = history_view::of_member(row_->entry.box, room->shared_from);
       first_ = room->first;
@@ -60,6 +66,7 @@ public:
     if (!stay || next_ < first_)
       next_ = 0;
     skip_known();
+    find_run();
     window_ = std::min(4 * window_, limits::page_rows);
   }
 
@@ -83,6 +90,18 @@ public:
   }
 
 private:
+  /// Records with one ordinal. The first of them lies behind `after`.
+  struct run {
+    ordinal_t ordinal = 0;
+    seq_t after = 0;
+  };
+
+  static std::optional<ordinal_t> ordinal_in(const row& x) {
+    auto found = wire::decode_server(x.value);
+    auto message = found ? std::get_if<wire::message>(&found->body) : nullptr;
+    return message != nullptr ? std::optional{message->ordinal} : std::nullopt;
+  }
+
   static seq_t seq_of(const row& x) {
     return keys::seq_at_end(x.key.bytes());
   }
@@ -94,6 +113,32 @@ private:
   void skip_known() {
     if (next_ <= row_->entry.preview_upto)
       next_ = std::min(next_, row_->entry.preview);
+  }
+
+  void find_run() {
+    if (records_.size() < limits::page_rows || next_ <= first_)
+      return;
+    if (auto ordinal = ordinal_in(records_.front());
+        ordinal && ordinal == ordinal_in(records_.back()))
+      run_ = run{*ordinal, std::max<seq_t>(first_, 1) - 1};
+  }
+
+  seq_t middle_of_run() const noexcept {
+    return run_->after + (next_ - run_->after + 1) / 2;
+  }
+
+  void narrow_run() {
+    ++scanned_;
+    auto middle = middle_of_run();
+    if (!records_.empty() && ordinal_in(records_[0]) == run_->ordinal)
+      next_ = middle;
+    else
+      run_->after = middle;
+    if (next_ - run_->after > 1)
+      return;
+    run_.reset();
+    window_ = 1;
+    skip_known();
   }
 
   bool take_record(const row& x) {
@@ -132,6 +177,7 @@ private:
   seq_t first_ = 0;
   size_t window_ = 1;
   size_t scanned_ = 0;
+  std::optional<run> run_; ///< While its start is searched for.
   history_view view_;
   record::revised now_; ///< Only the edits of the message that was found.
   std::vector<row> room_;

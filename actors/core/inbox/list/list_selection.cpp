@@ -55,7 +55,7 @@ private:
   }
 
   rank rank_of(conversation_id id, const list_entry& x) const {
-    return rank_of({id, x.active(), x.box.settings.pinned});
+    return rank_of({id, what_.by_sort_time ? x.sort_time() : x.active(), x.box.settings.pinned});
   }
 
   static rank rank_of_key(const row& x) {
@@ -96,6 +96,7 @@ private:
     ++result_.total;
     (x.box.is_muted(result_.counted_at) ? result_.muted_unread : result_.unread) += x.unread();
     result_.mentions += x.unread() == 0 ? 0 : x.counted.mentions;
+    result_.thread_mentions += x.thread_mentions;
   }
 
   void select_active() {
@@ -122,6 +123,8 @@ private:
       if (!accepts(i) || all.conversations[i] == outdated.conversations[i])
         continue;
       views_.push_back(list_layout::view_of(scope_, i, what_.order == list_order::id));
+      if (what_.order != list_order::id && all.with_sort_time[i] != outdated.with_sort_time[i])
+        views_.push_back(list_layout::split_view_of(scope_, i, what_.by_sort_time));
       if (scans_all_)
         continue;
       result_.total += all.conversations[i] - outdated.conversations[i];
@@ -221,6 +224,7 @@ void list_selection::follow(const wire::conversations_page& page) {
     (shown.muted_until > counted_at ? muted_unread : unread) += shown.unread;
     mentions -= counted.unread() == 0 ? 0 : counted.counted.mentions;
     mentions += shown.mentions;
+    thread_mentions = thread_mentions - counted.thread_mentions + shown.thread_mentions;
   }
 }
 

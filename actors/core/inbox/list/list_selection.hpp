@@ -30,6 +30,7 @@ struct list_query {
   std::vector<std::string> tags{};
   std::string title{};
   bool with_totals = true;
+  bool by_sort_time = false; ///< It takes the place of `active` in the order and in `after`.
 };
 
 struct list_selection {
@@ -41,6 +42,7 @@ struct list_selection {
   uint64_t unread = 0;
   uint64_t muted_unread = 0;
   uint64_t mentions = 0;
+  uint64_t thread_mentions = 0;
   time_us counted_at = 0; ///< The time that decides which conversations are muted.
 
   /// Makes the totals count the rows of a page as it shows them. They may have changed while the

@@ -14,7 +14,10 @@ bool was_presented(const credential& x, const origin& by) {
 
 credential current_key(const inbox_state& state, const origin& who) {
   auto key = find_named(state.account->keys, who.key);
-  auto now = key != nullptr ? key_credential(state.id, *key) : credential{};
+  if (key == nullptr)
+    return {};
+  auto now = who.kind == caller_kind::viewer ? viewer_credential(state.id, *key, who.viewed_rooms)
+                                             : key_credential(state.id, *key);
   return was_presented(now, who) ? now : credential{};
 }
 
@@ -48,6 +51,17 @@ credential key_credential(user_id service, const record::api_key& key) {
           .fingerprint = token_name(key.token_hash),
           .key = key.name,
           .scopes = key.scopes};
+}
+
+credential viewer_credential(user_id service, const record::api_key& issuer,
+                             std::vector<conversation_id> rooms) {
+  if ((issuer.scopes & scope::read) == 0)
+    return {};
+  auto result = key_credential(service, issuer);
+  result.what = credential::type::viewer_token;
+  result.scopes = scope::none;
+  result.viewed_rooms = std::move(rooms);
+  return result;
 }
 
 credential current_credential(inbox_state& state, const origin& who) {

@@ -14,6 +14,10 @@ credential short_token_credential(const record::account& account, device_id devi
 
 credential key_credential(user_id service, const record::api_key& key);
 
+/// The key must still be able to read, or the token is void.
+credential viewer_credential(user_id service, const record::api_key& issuer,
+                             std::vector<conversation_id> rooms);
+
 /// Returns the credential with which `who` logged in, as it is now. Its type is `none` if it was
 /// revoked. For an acting backend, the service's inbox returns the key or token, and the user's
 /// inbox returns the delegation.

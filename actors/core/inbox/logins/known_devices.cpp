@@ -196,7 +196,7 @@ void known_devices::decide(const waiting_request& x, const wire::revoke& body) {
     if (body.others ? known.id != x.from->device : named)
       gone.push_back(known.id);
   }
-  io_.commit_for(x, forget(gone), [this, x, gone] {
+  io_.commit_for(x, io_.audited(x, forget(gone)), [this, x, gone] {
     io_.answer(x, wire::done{});
     disconnect_(gone, ec::revoked);
   });

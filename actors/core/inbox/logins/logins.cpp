@@ -1,5 +1,6 @@
 #include "actors/core/inbox/logins/logins.hpp"
 
+#include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/logins/credentials.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/people/app_users.hpp"
@@ -36,6 +37,8 @@ logins::logins(inbox_state& state, inbox_io& io, known_devices& devices, quiet_l
 }
 
 void logins::decide(const waiting_request& x, const wire::register_account& body) {
+  if (app_of(state_.settings).registration == wire::registration::closed)
+    return io_.refuse(x, registration_is_closed());
   if (state_.account)
     return io_.refuse(x, ec::name_taken);
   if (registering_)
@@ -50,8 +53,10 @@ void logins::decide(const waiting_request& x, const wire::register_account& body
                state_.account =
                  record::account{name, record::role::person, done.hash, {}, state_.now.wall};
                state_.account->registered = true;
+               state_.account->visibility = app_of(state_.settings).presence;
                io_.tell_webhooks(event_type::user_registered, {{"by", "password"}});
-               io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
+               io_.commit_for(x, io_.audited(x, state_.account_row()),
+                              [this, x] { io_.answer(x, wire::done{}); });
              } else {
                io_.refuse(x, done.code);
              }
@@ -137,7 +142,7 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
     return login_with_short_token(x, *claim);
   if (was_ended_by_other_device(*state_.signing, *state_.account, body.token, state_.now.trusted()))
     return refuse_ended_token(x);
-  if (!is_quiet(x) || !quiet_.let_in_by_key(x, body.token))
+  if (!is_quiet(x) || !(quiet_.let_in_by_key(x, body.token) || quiet_.let_in_viewer(x, body.token)))
     io_.refuse(x, ec::wrong_credentials);
 }
 
@@ -216,8 +221,7 @@ void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
               "the tenant was deleted; only a backend or an operator can create it again"});
       if (auto wrong = why_no_new_user(state_); wrong != ec::none)
         return io_.refuse(x, wrong);
-      state_.account = record::account{name, record::role::person, {}, {}, state_.now.wall};
-      enter_tenant(state_, io_, x.from->tenant);
+      create_app_user(state_, io_, name, x.from->tenant);
       io_.tell_webhooks(event_type::user_registered, {{"by", "jwt"}});
     }
     if (state_.account->subject.empty())
@@ -244,7 +248,8 @@ void logins::login_with_new_device(const waiting_request& x, const wire::login& 
   if (given)
     token.clear();
   added->address = x.from->address;
-  io_.commit_for(x, state_.account_row(), [this, x, quiet, id = added->id, token, fresh] {
+  auto change = given ? state_.account_row() : io_.audited(x, state_.account_row());
+  io_.commit_for(x, std::move(change), [this, x, quiet, id = added->id, token, fresh] {
     auto known = state_.known_device(id);
     if (known == nullptr)
       return io_.refuse(x, ec::wrong_credentials);     // Logged out meanwhile.
@@ -263,7 +268,7 @@ void logins::decide(const waiting_request& x, const wire::logout&) {
   if (x.from->kind
       == caller_kind::acting_backend) // It has no device, and revokes all short tokens.
     end_short_tokens(*state_.account);
-  io_.commit_for(x, devices_.forget({x.from->device}), [this, x] {
+  io_.commit_for(x, io_.audited(x, devices_.forget({x.from->device})), [this, x] {
     io_.answer(x, wire::done{});
     disconnect_({x.from->device}, ec::revoked);
   });
@@ -294,7 +299,7 @@ void logins::replace_password(const waiting_request& x, const std::string& hash)
   for (auto& known : state_.account->devices)
     if (known.id != x.from->device)
       others.push_back(known.id);
-  io_.commit_for(x, devices_.forget(others), [this, x, others] {
+  io_.commit_for(x, io_.audited(x, devices_.forget(others)), [this, x, others] {
     io_.answer(x, wire::done{});
     disconnect_(others, ec::revoked);
   });
@@ -306,6 +311,8 @@ void logins::decide(const waiting_request& x, const wire::import_account& body) 
           && (!state_.is_open() || !state_.account->password_hash.empty()
               || state_.account->role != record::role::person)))
     return io_.refuse(x, ec::name_taken);
+  if (state_.is_deactivated())
+    return io_.refuse(x, state_.why_shut_out(*x.from));
   if (auto wrong = create_for_service(state_, io_, *x.from, body.name, body.id); wrong != ec::none)
     return io_.refuse(x, wrong);
   std::string token;
@@ -314,7 +321,7 @@ void logins::decide(const waiting_request& x, const wire::import_account& body) 
   auto added = devices_.add(device, false, token);
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
-  io_.commit_for(x, state_.account_row(), [this, x, token, id = added->id] {
+  io_.commit_for(x, io_.audited(x, state_.account_row()), [this, x, token, id = added->id] {
     if (auto known = state_.known_device(id))
       devices_.announce(*known);
     io_.answer(x, wire::session{state_.id, id, token, state_.now.wall, {}, state_.account->name});

@@ -3,6 +3,7 @@
 #include "actors/core/inbox/logins/credentials.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
+#include "actors/core/inbox/logins/viewer_tokens.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
@@ -74,15 +75,59 @@ const record::api_key* quiet_logins::use_key(std::string_view token) {
   });
   if (known == keys.end())
     return nullptr;
-  note_use(known->last_used);
+  if (!known->has_expired(state_.now.trusted()))
+    note_use(known->last_used);
   return &*known;
 }
 
 bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view token) {
   auto known = use_key(token);
-  if (known != nullptr)
-    answer(x, key_credential(state_.id, *known), {}, {});
-  return known != nullptr;
+  if (known == nullptr)
+    return false;
+  auto now = state_.now.trusted();
+  auto proof = key_credential(state_.id, *known);
+  if (known->expires != 0)
+    proof.lasts = std::chrono::microseconds{known->expires - now};
+  if (known->has_expired(now))
+    io_.refuse(x, {ec::token_expired, "the API key has expired; ask an operator for a new one"});
+  else
+    answer(x, proof, {}, {});
+  return true;
+}
+
+void quiet_logins::decide(const waiting_request& x, const wire::issue_viewer_token& body) {
+  auto issuer = state_.is_open() ? find_named(state_.account->keys, x.from->key) : nullptr;
+  if (issuer == nullptr || token_name(issuer->token_hash) != x.from->token)
+    return io_.refuse(x, ec::revoked);
+  std::chrono::microseconds holds = std::chrono::seconds{body.seconds};
+  if (body.seconds == 0)
+    holds = limits::short_token_for;
+  viewer_claim claim{state_.now.trusted() + holds.count(), body.rooms, x.from->tenant};
+  if (issuer->expires != 0)
+    claim.expires = std::min(claim.expires, issuer->expires);
+  auto token = sign_viewer_token(*state_.signing, *issuer, claim);
+  io_.answer_from_memory(x, wire::short_token{state_.account->name, token, claim.expires});
+}
+
+bool quiet_logins::let_in_viewer(const waiting_request& x, std::string_view token) {
+  auto now = state_.now.trusted();
+  for (auto& issuer : state_.account->keys) {
+    auto claim = read_viewer_token(*state_.signing, issuer, token, now);
+    if (!claim || (!x.from->tenant.empty() && x.from->tenant != claim->tenant))
+      continue;
+    if (claim->expires <= now || issuer.has_expired(now)) {
+      io_.refuse(
+        x, {ec::token_expired, "the viewer token has expired; ask your backend for a new one"});
+      return true;
+    }
+    auto proof = viewer_credential(state_.id, issuer, std::move(claim->rooms));
+    proof.lasts = std::chrono::microseconds{claim->expires - now};
+    auto from = *x.from;
+    from.tenant = claim->tenant;
+    answer({std::make_shared<const origin>(std::move(from)), x.what}, proof, {}, {});
+    return true;
+  }
+  return false;
 }
 
 void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& body) {
@@ -132,6 +177,12 @@ void quiet_logins::check_again(const origin& who) {
   state_.use();
   auto now = state_.admit(current_credential(state_, who), who);
   auto why = now.refusal != ec::none ? now.refusal.code : why_outdated(who, now.caller);
+  if (auto key = why == ec::none ? find_named(state_.account->keys, who.key) : nullptr) {
+    if (key->has_expired(state_.now.trusted()))
+      why = ec::token_expired;
+    else
+      note_use(key->last_used);
+  }
   if (auto device = state_.known_device(who.device);
       why == ec::none && device != nullptr && is_temporary(device->id))
     note_use(device->last_used); // It must not expire while it is connected.
@@ -150,14 +201,16 @@ ec quiet_logins::why_outdated(const origin& who, const origin& now) const {
   auto lacks_fingerprint = who.token != now.token;
   auto scopes_now =
     who.kind == caller_kind::acting_backend ? delegation_of(now).scopes : now.scopes;
-  if ((who.scopes & ~scopes_now) != 0 || now.confined != who.confined)
+  if ((who.scopes & ~scopes_now) != 0 || now.confined != who.confined
+      || (who.user == now.user && now.moderator != who.moderator))
     return ec::kicked;
   return lacks_fingerprint || state_.signing->has_dropped(who.signer) ? ec::retry : ec::none;
 }
 
 // -- for operators --------------------------------------------------------------------------
 
-void quiet_logins::execute(uint64_t ticket, const add_key& x) {
+void quiet_logins::execute(const command& order, const add_key& x) {
+  auto ticket = order.ticket;
   auto refuse = [&](ec code) { state_.out->outcomes.push_back({ticket, code}); };
   if (state_.failed())
     return refuse(state_.failure);
@@ -166,6 +219,8 @@ void quiet_logins::execute(uint64_t ticket, const add_key& x) {
   if (!x.token.empty() && x.token.size() != limits::token_bytes)
     return refuse(ec::malformed);
   if (!x.tenant.empty() && state_.format < record::format_with_policy)
+    return refuse(ec::unsupported);
+  if (x.expires != 0 && state_.format < record::format_with_audit)
     return refuse(ec::unsupported);
   if (!x.tenant.empty() && !is_tenant_name(x.tenant))
     return refuse(ec::malformed);
@@ -188,33 +243,38 @@ void quiet_logins::execute(uint64_t ticket, const add_key& x) {
     if (known == nullptr)
       return refuse(ec::no_request);
     known->scopes = x.allows;
-    return io_.commit(state_.account_row(),
+    known->expires = x.expires;
+    return io_.commit(io_.audited(order, state_.account_row()),
                       [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
   }
   std::erase_if(account.keys, [&x](const record::api_key& key) { return key.name == x.name; });
   if (account.keys.size() >= limits::keys_per_service)
     return refuse(ec::too_many_devices);
   auto token = x.token.empty() ? make_token() : x.token;
-  account.keys.push_back({x.name, hash_token(token), x.allows, state_.now.trusted()});
-  io_.commit(state_.account_row(), [this, ticket, token, name = account.name] {
+  account.keys.push_back({x.name, hash_token(token), x.allows, state_.now.trusted(), 0, x.expires});
+  io_.commit(io_.audited(order, state_.account_row()), [this, ticket, token, name = account.name] {
     state_.out->outcomes.push_back(
       {ticket, ec::none, {{"key", std::string{api_key_mark} + name + "~" + to_hex(token)}}});
   });
 }
 
-void quiet_logins::execute(uint64_t ticket, const remove_key& x) {
+void quiet_logins::execute(const command& order, const remove_key& x) {
+  auto ticket = order.ticket;
   auto gone = std::erase_if(state_.account->keys,
                             [&x](const record::api_key& key) { return key.name == x.name; });
   if (gone == 0)
     return state_.out->outcomes.push_back({ticket, ec::no_request});
-  io_.commit(state_.account_row(),
-             [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
+  io_.commit(io_.audited(order, state_.account_row()), [this, ticket] {
+    state_.out->outcomes.push_back({ticket, ec::none, state_.with_tenant({})});
+  });
 }
 
 void quiet_logins::execute(uint64_t ticket, const check_key& x) {
   outcome result{ticket, ec::wrong_credentials};
   if (auto known = state_.is_locked() ? nullptr : use_key(x.token))
-    result = {ticket, ec::none, {{"name", known->name}, {"scopes", known->scopes}}};
+    result = known->has_expired(state_.now.trusted())
+               ? outcome{ticket, ec::token_expired}
+               : outcome{ticket, ec::none, {{"name", known->name}, {"scopes", known->scopes}}};
   io_.commit({}, [this, result] { state_.out->outcomes.push_back(result); });
 }
 

@@ -25,12 +25,17 @@ public:
   /// False if it is not the token of an API key.
   bool let_in_by_key(const waiting_request& x, std::string_view token);
 
+  /// Returns false if it is no viewer token of one of the account's keys.
+  bool let_in_viewer(const waiting_request& x, std::string_view token);
+
+  void decide(const waiting_request& x, const wire::issue_viewer_token& body);
+
   void decide(const waiting_request& x, const wire::ticket_login& body);
   void decide(const waiting_request& x, const wire::act_for& body);
 
   // For operators: the facts have the new key, which nobody is shown again.
-  void execute(uint64_t ticket, const add_key& x);
-  void execute(uint64_t ticket, const remove_key& x);
+  void execute(const command& order, const add_key& x);
+  void execute(const command& order, const remove_key& x);
   void execute(uint64_t ticket, const check_key& x);
 
   /// Closes a connection whose login would not be let in any more. The inbox of the user is asked,

@@ -1,7 +1,9 @@
 #include "actors/core/inbox/people/app_users.hpp"
 
+#include "actors/core/access/audit_events.hpp"
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
+#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/app_ids.hpp"
@@ -10,8 +12,25 @@
 #include "schema/json/app_data.hpp"
 #include "schema/limits/apps.hpp"
 #include "schema/limits/logins.hpp"
+#include <tuple>
 
 namespace parley::core {
+
+namespace {
+
+complaint service_is_no_user() {
+  return forbidden(
+    "this is the account of a service",
+    "name a user; a service sets its profile with PATCH /v1/me and its own key, and parleyctl manages the rest");
+}
+
+/// The fields of a `put_user` whose change is audited. Many backends repeat one at each login.
+auto access_of(const record::account& x) {
+  return std::tuple{x.locked_by_app, x.locked_until, x.confined,
+                    x.directory,     x.rights,       x.moderator};
+}
+
+} // namespace
 
 void tell_of_rights(inbox_state& state) {
   auto denied = state.denied();
@@ -27,6 +46,17 @@ void tell_of_rights(inbox_state& state) {
     parcel.frames.push_back(
       {0, wire::encode_answer(0, wire::can_change{.can = names_in(user_rights, ~denied)})});
   }
+}
+
+void create_app_user(inbox_state& state, inbox_io& io, const std::string& name,
+                     std::string_view tenant) {
+  auto& defaults = app_of(state.settings);
+  auto& account =
+    state.account.emplace(record::account{name, record::role::person, {}, {}, state.now.wall});
+  account.visibility = defaults.presence;
+  account.directory = defaults.directory_in(tenant);
+  account.privacy.listed = account.directory == public_directory;
+  enter_tenant(state, io, tenant);
 }
 
 complaint create_for_service(inbox_state& state, inbox_io& io, const origin& from,
@@ -48,8 +78,7 @@ complaint create_for_service(inbox_state& state, inbox_io& io, const origin& fro
     return state.tenant_policy.why_closed();
   if (auto wrong = why_no_new_user(state); wrong != ec::none)
     return wrong;
-  state.account = record::account{normalized, record::role::person, {}, {}, state.now.wall};
-  enter_tenant(state, io, from.tenant);
+  create_app_user(state, io, normalized, from.tenant);
   state.account->subject = app_id;
   io.tell_webhooks(event_type::user_registered, {{"by", "service"}});
   return ec::none;
@@ -61,8 +90,7 @@ bool app_users::has_person(const waiting_request& x, std::string_view name,
   if (wrong == ec::none && !state_.is_open())
     wrong = {ec::name_taken, "this account is permanently closed"};
   else if (wrong == ec::none && state_.account->role != record::role::person)
-    wrong =
-      forbidden("this is the account of a service", "manage it with parleyctl, or name a user");
+    wrong = service_is_no_user();
   if (wrong != ec::none)
     io_.refuse(x, wrong);
   return wrong == ec::none;
@@ -95,45 +123,67 @@ void app_users::put(const waiting_request& x, const wire::put_user& body) {
     return;
   auto& account = *state_.account;
   auto was_confined = state_.is_confined();
+  auto was_moderator = account.moderator;
+  auto earlier_access = access_of(account);
+  auto earlier_profile = account.profile;
   account.data = *std::move(data);
   if (body.changes.display_name)
     account.profile.display_name = body.shown.display_name;
   if (body.changes.avatar)
-    account.profile.avatar = body.shown.avatar;
+    account.profile.set_avatar(body.shown.avatar, !body.avatar_from_user);
   if (body.changes.confined)
     account.confined = body.confined;
+  if (body.changes.moderator)
+    account.moderator = body.moderator;
   if (body.changes.directory)
     account.directory = body.directory;
+  else if (!existed && account.confined) // A guest gets no default directory.
+    account.directory.clear();
   if (body.changes.rights)
     account.rights = body.rights;
   account.privacy.listed = account.directory == public_directory;
   if (body.changes.locked)
     lock(body.locked);
   import_lock(body.locked_until);
-  auto has_other_rights = was_confined != state_.is_confined();
-  io_.commit_for(x, state_.account_row(), [this, x, existed, has_other_rights, then = account] {
-    if (state_.is_locked() || has_other_rights)
-      disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
-    tell_of_rights(state_);
-    auto until = then.locked_until > state_.now.trusted() ? then.locked_until : 0;
-    io_.answer(x, wire::app_user{then.name,
-                                 app_id_of(then),
-                                 {then.profile.display_name, then.profile.avatar},
-                                 then.locked_by_app || until != 0,
-                                 existed,
-                                 then.confined,
-                                 then.directory,
-                                 then.data,
-                                 then.tenant,
-                                 then.rights,
-                                 until,
-                                 then.locked_by_app,
-                                 state_.tenant_policy.quotas().users});
-  });
+  auto has_other_rights =
+    was_confined != state_.is_confined() || was_moderator != account.moderator;
+  auto change = state_.account_row();
+  if (!existed || access_of(account) != earlier_access)
+    change = io_.audited(x, std::move(change));
+  auto has_other_profile = existed && account.profile != earlier_profile;
+  io_.commit_for(
+    x, std::move(change), [this, x, existed, has_other_rights, has_other_profile, then = account] {
+      if (has_other_profile)
+        announce_profile_change(state_);
+      if (state_.is_locked() || has_other_rights)
+        disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
+      tell_of_rights(state_);
+      answer(x, then, existed);
+    });
+}
+
+void app_users::answer(const waiting_request& x, const record::account& then, bool existed) {
+  auto until = then.locked_until > state_.now.trusted() ? then.locked_until : 0;
+  io_.answer(x, wire::app_user{then.name,
+                               app_id_of(then),
+                               {then.profile.display_name, then.profile.avatar},
+                               then.locked_by_app || until != 0,
+                               existed,
+                               then.confined,
+                               then.directory,
+                               then.data,
+                               then.tenant,
+                               then.rights,
+                               until,
+                               then.locked_by_app,
+                               state_.tenant_policy.quotas().users,
+                               then.deactivated,
+                               then.moderator});
 }
 
 /// Only the first token after a new key writes.
 void app_users::decide(const waiting_request& x, const wire::issue_token& body) {
+  auto existed = state_.account.has_value();
   if (!has_person(x, body.name, body.id))
     return;
   if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
@@ -143,6 +193,12 @@ void app_users::decide(const waiting_request& x, const wire::issue_token& body) 
   if (account.token_key.empty()) {
     account.token_key = make_token();
     change = state_.account_row();
+  }
+  if (!existed) {
+    auto made = audit_record_of(*x.from, wire::put_user{account.name}, "put-user", "by_token");
+    change = io_.writer_io::audited(made, std::move(change));
+    made.target = "user " + account.name;
+    state_.out->audit_lines.push_back(std::move(made));
   }
   auto now = state_.now.trusted();
   std::chrono::microseconds holds = std::chrono::seconds{body.seconds};
@@ -180,6 +236,37 @@ void app_users::lock(bool yes) {
   } else if (!state_.is_locked()) {
     io_.tell_webhooks(event_type::user_unlocked, {});
   }
+}
+
+void app_users::decide(const waiting_request& x, const wire::deactivate_user&) {
+  set_deactivated(x, true);
+}
+
+void app_users::decide(const waiting_request& x, const wire::reactivate_user&) {
+  set_deactivated(x, false);
+}
+
+/// Devices keep their tokens, as under a lock.
+void app_users::set_deactivated(const waiting_request& x, bool yes) {
+  if (!state_.is_open())
+    return io_.refuse(x, ec::unknown_user);
+  auto& account = *state_.account;
+  if (account.role != record::role::person)
+    return io_.refuse(x, service_is_no_user());
+  effect change;
+  if (account.deactivated != yes) {
+    if (auto wrong = yes ? ec::none : why_no_new_user(state_); wrong != ec::none)
+      return io_.refuse(x, wrong);
+    account.deactivated = yes;
+    if (yes)
+      end_short_tokens(account);
+    change = io_.audited(x, state_.account_row());
+  }
+  io_.commit_for(x, std::move(change), [this, x, then = account] {
+    if (state_.is_deactivated())
+      disconnect_(state_.devices_online(), ec::locked);
+    answer(x, then, true);
+  });
 }
 
 } // namespace parley::core

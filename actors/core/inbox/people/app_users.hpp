@@ -5,12 +5,17 @@
 
 namespace parley::core {
 
+/// Makes the account of a person for whom the app vouches, with the app's defaults.
+void create_app_user(inbox_state& state, inbox_io& io, const std::string& name,
+                     std::string_view tenant);
+
 /// Creates a person's account without a password for a service, unless there is one. Returns why it
 /// cannot.
 complaint create_for_service(inbox_state& state, inbox_io& io, const origin& from,
                              std::string_view name, std::string_view app_id);
 
-/// Lets backends create, change and lock the account, and gives them short tokens for it.
+/// Lets backends create, change, lock and deactivate the account, and gives them short tokens for
+/// it.
 class app_users {
 public:
   app_users(inbox_state& state, inbox_io& io, known_devices::disconnect disconnect)
@@ -20,8 +25,12 @@ public:
 
   void decide(const waiting_request& x, const wire::put_user& body);
   void decide(const waiting_request& x, const wire::issue_token& body);
+  void decide(const waiting_request& x, const wire::deactivate_user& body);
+  void decide(const waiting_request& x, const wire::reactivate_user& body);
 
 private:
+  void set_deactivated(const waiting_request& x, bool yes);
+  void answer(const waiting_request& x, const record::account& then, bool existed);
   bool has_profile(std::string_view name) const;
   void put(const waiting_request& x, const wire::put_user& body);
   /// Whether a service asks about the open account of a person, which is created if need be.

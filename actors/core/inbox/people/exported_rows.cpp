@@ -9,6 +9,7 @@
 #include "schema/limits/requests.hpp"
 #include "schema/rows/push_rows.hpp"
 #include "schema/tenants.hpp"
+#include "schema/text/base64.hpp"
 
 #include <algorithm>
 
@@ -145,7 +146,9 @@ json of_account(const record::account& x, const results& found) {
                {"last_seen", x.last_seen},
                {"locked", x.locked_by_app},
                {"locked_until", x.locked_until},
+               {"deactivated", x.deactivated},
                {"confined", x.confined},
+               {"moderator", x.moderator},
                {"rights", x.rights},
                {"visibility", wire::name_of(x.visibility)},
                {"privacy", wire::to_json(x.privacy)},
@@ -198,9 +201,29 @@ json of_contact(const row& x) {
           {"blocked", contact->blocked}, {"remark", contact->remark}};
 }
 
-json of_file(const row& x) {
-  auto file = record::decode<record::kept_file>(x.value.bytes()).value_or(record::kept_file{}).file;
-  return {{"sha256", to_hex(file.hash_bytes())}, {"size", file.size}};
+json of_file(const file_ref& x) {
+  return {{"sha256", to_hex(x.hash_bytes())}, {"size", x.size}};
+}
+
+json of_picture(const row& x) {
+  auto picture = record::decode<record::picture>(x.value.bytes());
+  return picture ? json{{"picture", to_base64(picture->bytes)}} : json{};
+}
+
+json of_log_entry(const row& x, user_id author) {
+  auto stored = wire::decode_server(x.value);
+  auto entry = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+  auto event = entry != nullptr ? std::get_if<wire::event>(&entry->body) : nullptr;
+  if (event == nullptr || entry->sender != author || event->text.empty())
+    return {};
+  return {{"log_entry", {{"time", entry->time}, {"users", event->members}, {"text", event->text}}}};
+}
+
+json of_ban(const row& x, user_id author) {
+  auto ban = record::decode<record::outsider>(x.value.bytes());
+  if (!ban || ban->banned_by != author)
+    return {};
+  return {{"ban", {{"user", ban->name}, {"since", ban->since}, {"reason", ban->reason}}}};
 }
 
 std::vector<query> queries_of_conversation(user_id user, conversation_id id) {
@@ -218,6 +241,8 @@ conversation::conversation(conversation_id id, const record::account& user, cons
     : row(first_in<record::conversation>(found[conversation_result])),
       member(first_in<record::member>(found[member_result])),
       is_listed(!found[mailbox_result].empty()) {
+  for (auto& x : found[hidden_result])
+    hidden.insert(keys::seq_at_end(x.key.bytes()));
   auto outsider = first_in<record::outsider>(found[outsider_result]);
   auto scheduled = scheduled_in(found[scheduled_result]);
   if (!row || !(is_listed || outsider || !scheduled.empty() || (member && has_stay(*member))))
@@ -246,8 +271,7 @@ conversation::conversation(conversation_id id, const record::account& user, cons
     each_in<record::follower>(found[threads_result], [](std::string_view at, auto& x) {
       return json{{"root", ~keys::seq_at_end(at)}, {"read", x.read}, {"following", x.following}};
     });
-  data["hidden"] = each_in<record::counter>(
-    found[hidden_result], [](std::string_view at, auto&) { return json(keys::seq_at_end(at)); });
+  data["hidden"] = hidden;
 }
 
 } // namespace parley::core::exported_rows

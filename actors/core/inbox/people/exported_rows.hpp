@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include <optional>
+#include <set>
 #include <vector>
 
 // What a user's export shows of each row. It leaves out credentials, push tokens and keys, and all
@@ -28,7 +29,13 @@ nlohmann::json annotations_in(conversation_id id, const row& revised);
 /// Returns null for a row that only remembers a version.
 nlohmann::json of_contact(const row& x);
 
-nlohmann::json of_file(const row& x);
+nlohmann::json of_file(const file_ref& x);
+
+// What a user has written in a room beside its timeline. The last two return null for the rows of
+// others.
+nlohmann::json of_picture(const row& x);
+nlohmann::json of_log_entry(const row& x, user_id author);
+nlohmann::json of_ban(const row& x, user_id author);
 
 std::vector<query> queries_of_conversation(user_id user, conversation_id id);
 
@@ -38,6 +45,7 @@ struct conversation {
 
   std::optional<record::conversation> row;
   std::optional<record::member> member;
+  std::set<seq_t> hidden; ///< The messages that the user has hidden.
   bool is_listed = false;
   nlohmann::json data; ///< Null if the user is not to know of the conversation.
 };

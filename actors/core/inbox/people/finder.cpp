@@ -1,13 +1,20 @@
 #include "actors/core/inbox/people/finder.hpp"
 
 #include "actors/core/access/forbidden.hpp"
+#include "actors/core/base/page.hpp"
+#include "actors/core/inbox/queries/room_browser.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
 #include "actors/core/mail/people_of_page.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
+#include "schema/app_ids.hpp"
+#include "schema/codec.hpp"
+#include "schema/id_text.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/apps.hpp"
+#include "schema/limits/people.hpp"
 #include "schema/limits/requests.hpp"
 #include "schema/limits/safety.hpp"
+#include "schema/rows/public_account.hpp"
 #include "schema/tenants.hpp"
 #include "schema/words/search_terms.hpp"
 
@@ -28,11 +35,14 @@ using found_rows = std::vector<std::pair<Id, Row>>;
 
 /// Decodes the rows of queries for one row each. Their keys end with an id.
 template <class Id, class Row>
-found_rows<Id, Row> decode_found(const rows& found) {
+found_rows<Id, Row>
+decode_found(const rows& found,
+             std::optional<Row> (*decode)(std::string_view) = record::decode<Row>) {
   found_rows<Id, Row> result;
+  result.reserve(found.results.size());
   for (auto& one : found.results)
     for (auto& row : one)
-      if (auto x = record::decode<Row>(row.value.bytes()))
+      if (auto x = decode(row.value.bytes()))
         result.emplace_back(same_bits<Id>(keys::user_at_end(row.key.bytes())), *std::move(x));
   return result;
 }
@@ -143,12 +153,66 @@ wire::rooms_page page_of(const found_rows<conversation_id, record::conversation>
   return result;
 }
 
+/// After a change, a replica that lags would give the earlier profile.
+void push_accounts(inbox_state& state, inbox_io& io, const origin_ptr& to,
+                   std::span<const user_id> users, bool have_changed) {
+  std::vector<query> queries;
+  queries.reserve(users.size());
+  for (auto user : users)
+    queries.push_back(row_of_entry(user));
+  auto push = [&state, to, have_changed](const rows& found) {
+    if (found.code != ec::none || state.device_of(to->session) == nullptr)
+      return;
+    auto accounts = decode_found<user_id>(found, record::decode_public_account);
+    auto page = page_of(accounts, *to);
+    for (auto& [id, account] : accounts)
+      if (have_changed && account.closed != 0)
+        page.closed.push_back(id);
+    if (!page.people.empty() || !page.closed.empty())
+      state.out->answer(to->session, 0, wire::encode_answer(0, std::move(page)));
+  };
+  read_seen(io, *to, std::move(queries), have_changed, push, true);
+}
+
 } // namespace
 
 void refuse_probing(const waiting_request& x, inbox_io& io) {
   constexpr std::chrono::milliseconds wait = limits::name_miss_every;
   io.answer(x, x.from->confined ? wire::make_error(ec::forbidden, reaches_no_strangers)
                                 : wire::error{ec::too_fast, too_many_misses, true, wait.count()});
+}
+
+void push_profiles(inbox_state& state, inbox_io& io, const origin_ptr& to,
+                   const std::vector<user_id>& senders) {
+  push_accounts(state, io, to, senders, false);
+}
+
+void push_changed_profiles(inbox_state& state, inbox_io& io, const changed_profiles& x) {
+  for (auto& to : state.devices) {
+    auto users = to.profiles.among(x);
+    for (auto some : parts_of(users, limits::profiles_per_push))
+      push_accounts(state, io, to.who, some, true);
+  }
+}
+
+void announce_profile_change(inbox_state& state) {
+  if (state.format < record::format_with_profile_changes)
+    return;
+  for (uint8_t i = 0; i < shard_count; ++i)
+    state.out->inboxes.push_back({nobody_in({i}), profile_change{state.id}});
+}
+
+void introduce_live_sender(inbox_state& state, inbox_io& io, const frame& live) {
+  auto needs_it = [](const online_device& x) { return x.who->confined && x.who->profiles; };
+  if (std::ranges::none_of(state.devices, needs_it))
+    return;
+  auto shown = wire::decode_server(live);
+  auto said = shown ? std::get_if<wire::live_message>(&shown->body) : nullptr;
+  if (said == nullptr || said->what.sender == state.id || is_derived_name(said->what.sender_name))
+    return;
+  for (auto& to : state.devices)
+    if (needs_it(to) && to.profiles.add(said->what.sender))
+      push_profiles(state, io, to.who, {said->what.sender});
 }
 
 void finder::read(const waiting_request& x, std::vector<query> queries,
@@ -168,16 +232,22 @@ void finder::decide(const waiting_request& x, const wire::ask_people& body) {
     return refuse_probing(x, io_);
   std::vector<query> queries;
   queries.reserve(body.names.size());
-  for (auto name : body.names)
-    queries.push_back(row_of_entry(user_of(*normalize_name(name))));
+  auto* device = x.from->profiles ? state_.device_of(x.from->session) : nullptr;
+  for (auto name : body.names) {
+    auto user = user_of(*normalize_name(name));
+    queries.push_back(row_of_entry(user));
+    if (device != nullptr) // Also if the read misses a new account, as a replica's may.
+      device->profiles.add(user);
+  }
   auto with_data = wire::has_extra(body.with, wire::with_data);
   auto show = [this, x, with_data](const rows& found) {
     if (found.code != ec::none)
       return io_.answer(x, wire::make_error(ec::retry));
-    auto accounts = decode_found<user_id, record::account>(found);
-    io_.answer(x, page_of(accounts, *x.from, with_data));
+    auto accounts = decode_found<user_id>(found, record::decode_public_account);
+    auto page = page_of(accounts, *x.from, with_data);
+    io_.answer(x, std::move(page));
     auto is_absent = [&found](auto name) {
-      return is_in(found.absent, user_of(*normalize_name(name)));
+      return found.absent != 0 && is_in(found.absent, user_of(*normalize_name(name)));
     };
     auto absent = std::ranges::count_if(std::get<wire::ask_people>(x.what.body).names, is_absent);
     state_.out->parcel_for(x.from->session).misses +=
@@ -193,6 +263,51 @@ void finder::decide(const waiting_request& x, const wire::find_people& body) {
 
 void finder::decide(const waiting_request& x, const wire::find_rooms& body) {
   search<conversation_id, record::conversation>(x, body);
+}
+
+void finder::decide(const waiting_request& x, const wire::browse_rooms& body) {
+  std::string directory{body.directory};
+  if (auto wrong = choose_directory(*x.from, directory); wrong != ec::none)
+    return io_.refuse(x, wrong);
+  if (admits_search(x))
+    browse_rooms(state_, io_, x, directory);
+}
+
+/// Every key costs the same read, and all that the user may not learn get the same refusal.
+void finder::decide(const waiting_request& x, const wire::resolve& body) {
+  auto id = parse_hex<conversation_id>(body.text).value_or(conversation_id{});
+  auto answer = [this, x, id](const rows& found) {
+    if (found.code != ec::none)
+      return io_.answer(x, wire::make_error(ec::retry));
+    auto is_known = false;
+    for (auto& row : found.results[0])
+      if (auto room = record::decode<record::conversation>(row.value.bytes()))
+        is_known = lists_for(*x.from, *room);
+    for (auto& row : found.results[1])
+      if (auto member = record::decode<record::member>(row.value.bytes()))
+        is_known = is_known || member->left == 0;
+    if (is_known)
+      io_.answer(x, wire::resolved{.room = id});
+    else
+      io_.answer(x, wire::make_error(ec::unknown_conversation));
+  };
+  io_.load_elsewhere(
+    {query::of_row(keys::conversation(id)), query::of_row(keys::member(id, state_.id))}, answer,
+    true);
+}
+
+bool finder::lists_for(const origin& who, const record::conversation& room) const {
+  std::string directory;
+  return !who.lacks(user_right::join_rooms) && choose_directory(who, directory) == ec::none
+         && room.directory == directory && !listed_text(room).empty();
+}
+
+bool finder::admits_search(const waiting_request& x) {
+  if (x.from->is_service() || searches_.take(search_rate, state_.now.steady))
+    return true;
+  constexpr std::chrono::milliseconds wait = limits::directory_search_every;
+  io_.answer(x, wire::error{ec::too_fast, "too many searches", true, wait.count()});
+  return false;
 }
 
 /// `directory` is the one that the request names, and becomes the one to search.
@@ -224,9 +339,8 @@ void finder::search(const waiting_request& x, const wire::directory_search& body
     return io_.refuse(x, {ec::bad_text, "'prefix' needs a word of at least "
                                           + std::to_string(limits::directory_prefix_letters)
                                           + " characters"});
-  constexpr std::chrono::milliseconds wait = limits::directory_search_every;
-  if (!x.from->is_service() && !searches_.take(search_rate, state_.now.steady))
-    return io_.answer(x, wire::error{ec::too_fast, "too many searches", true, wait.count()});
+  if (!admits_search(x))
+    return;
   auto first = words;
   first.resize(std::min(first.size(), limits::directory_words));
   auto most = first.size() == 1 ? limits::directory_found : limits::directory_rows_compared;

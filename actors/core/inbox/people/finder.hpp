@@ -17,6 +17,10 @@ public:
   void decide(const waiting_request& x, const wire::ask_people& body);
   void decide(const waiting_request& x, const wire::find_people& body);
   void decide(const waiting_request& x, const wire::find_rooms& body);
+  void decide(const waiting_request& x, const wire::browse_rooms& body);
+
+  /// The session has put the id of the key's room into `text`.
+  void decide(const waiting_request& x, const wire::resolve& body);
 
 private:
   /// `then` gets the rows. If they cannot be read, the request is refused.
@@ -28,11 +32,30 @@ private:
   void search(const waiting_request& x, const wire::directory_search& body);
 
   complaint choose_directory(const origin& from, std::string& directory) const;
+  bool lists_for(const origin& who, const record::conversation& room) const;
+
+  /// Refuses the request if the user searches too often.
+  bool admits_search(const waiting_request& x);
 
   inbox_state& state_;
   inbox_io& io_;
   rate_limit searches_;
 };
+
+/// Pushes the profiles of these senders, as a page with their messages would have them. It pushes
+/// nothing if they cannot be read.
+void push_profiles(inbox_state& state, inbox_io& io, const origin_ptr& to,
+                   const std::vector<user_id>& senders);
+
+/// Pushes the changed profiles to the devices that have got them before.
+void push_changed_profiles(inbox_state& state, inbox_io& io, const changed_profiles& x);
+
+/// Tells all shards that this user's profile has changed. The change must be durable.
+void announce_profile_change(inbox_state& state);
+
+/// Pushes the profile of a live message's sender to the devices that cannot ask for it: a confined
+/// user may ask only for derived names, and a live room has no page with its senders.
+void introduce_live_sender(inbox_state& state, inbox_io& io, const frame& live);
 
 /// Refuses a request about strangers from a user who is probing.
 void refuse_probing(const waiting_request& x, inbox_io& io);

@@ -146,6 +146,8 @@ void presence::change_visibility(const waiting_request& x, wire::visibility to) 
 
 void presence::on(const record::contact& x) {
   auto contact = x.state == wire::contact_state::contact && !x.blocked;
+  if (!contact && !x.blocked && people_.find(x.user) == nullptr)
+    return;
   auto& known = people_.meet(x.user);
   if (contact != known.contact || x.blocked != known.blocked) {
     if (!contact)

@@ -26,6 +26,11 @@ public:
   /// A device came, went, or said something else of itself.
   void changed();
 
+  /// While the inbox wakes. The ids are sorted and new, and none is blocked.
+  void add_contacts(const std::vector<user_id>& users) {
+    people_.add_contacts(users);
+  }
+
   /// What is between the user and another one changed.
   void on(const record::contact& x);
 
@@ -65,6 +70,10 @@ public:
   /// The same by name, which is hashed only if there is anybody to find.
   const acquaintance* find_named(std::string_view name) {
     return people_.empty() ? nullptr : find(user_of(name));
+  }
+
+  bool is_contact(user_id x) {
+    return is_among(x, wire::audience::contacts);
   }
 
   bool has_blocked(user_id x) {

@@ -3,6 +3,7 @@
 #include "schema/limits/people.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace parley::core {
 
@@ -14,6 +15,19 @@ auto place_of(std::vector<acquaintance>& people, user_id x) {
 }
 
 } // namespace
+
+void presence_book::add_contacts(const std::vector<user_id>& users) {
+  auto others = std::exchange(people_, std::vector<acquaintance>(people_.size() + users.size()));
+  auto other = others.begin();
+  auto to = people_.begin();
+  for (auto user : users) {
+    while (other != others.end() && other->user < user)
+      *to++ = std::move(*other++);
+    to->user = user;
+    to++->contact = true;
+  }
+  std::move(other, others.end(), to);
+}
 
 acquaintance* presence_book::find(user_id x) {
   auto at = place_of(people_, x);

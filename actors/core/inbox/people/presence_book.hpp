@@ -39,6 +39,9 @@ struct acquaintance {
 /// asked for again.
 class presence_book {
 public:
+  /// The ids are sorted, and none is in the book.
+  void add_contacts(const std::vector<user_id>& users);
+
   acquaintance* find(user_id x);
   acquaintance& meet(user_id x);
 

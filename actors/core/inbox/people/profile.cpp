@@ -26,14 +26,25 @@ void profile::decide(const waiting_request& x, const wire::set_profile& body) {
                     : ec::none;
       code != ec::none)
     return io_.refuse(x, {code, x.from->refusal});
-  auto words = is_news && !x.from->is_service() ? state_.tenant_policy.words() : nullptr;
-  auto name =
-    judge_text(body.shown.display_name,
-               cut_to(x.from->replacement, is_news ? limits::display_name_bytes : 0), {words});
+  auto is_judged = is_news && !x.from->is_service();
+  auto app = is_judged && has_app_words(state_.settings) ? state_.app_policy.get() : nullptr;
+  if (app != nullptr && app->has_failed())
+    return io_.refuse(x, app->failure());
+  auto name = judge_text(
+    body.shown.display_name, cut_to(x.from->replacement, is_news ? limits::display_name_bytes : 0),
+    {is_judged ? state_.tenant_policy.words() : nullptr, app != nullptr ? app->words() : nullptr});
   if (name.refused || !name.flagged.empty()) // A case needs a message.
     return io_.refuse(x, {ec::refused, std::string{has_listed_word}});
-  state_.account->profile = {std::string{name.text}, std::string{body.shown.avatar}};
-  io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
+  auto& shown = state_.account->profile;
+  auto before = shown;
+  shown.display_name = name.text;
+  if (body.shown.avatar != before.avatar)
+    shown.set_avatar(body.shown.avatar, x.from->is_service());
+  io_.commit_for(x, state_.account_row(), [this, x, has_changed = shown != before] {
+    io_.answer(x, wire::done{});
+    if (has_changed)
+      announce_profile_change(state_);
+  });
 }
 
 void profile::decide(const waiting_request& x, const wire::ask_profile&) {

@@ -93,6 +93,8 @@ void public_keys::publish(const waiting_request& x, const wire::set_keys& body) 
   if (is_other_identity)
     empty_vault(state_, change);
   change.put(keys::user_keys(state_.id), record::encode(*own_));
+  if (!is_renewal)
+    change = io_.audited(x, std::move(change));
   io_.commit_for(x, std::move(change), [this, x] { io_.answer(x, wire::done{}); });
 }
 

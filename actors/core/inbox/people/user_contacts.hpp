@@ -1,8 +1,7 @@
 #pragma once
 
-#include "actors/core/base/on_demand.hpp"
 #include "actors/core/inbox/inbox_io.hpp"
-#include "actors/core/inbox/people/contact_book.hpp"
+#include "actors/core/inbox/people/contact_rows.hpp"
 #include "actors/core/inbox/people/presence.hpp"
 
 #include <algorithm>
@@ -17,6 +16,15 @@ class user_contacts {
 public:
   user_contacts(inbox_state& state, inbox_io& io, presence& people);
 
+  query first_query() const {
+    return rows_.first_query();
+  }
+
+  /// Takes the rows of first_query(). `then` follows when presence has all contacts.
+  void start(const std::vector<row>& first, std::function<void()> then) {
+    rows_.start(first, std::move(then));
+  }
+
   /// News of that room; `changed` follows if they are not old, with whether a block began
   /// or ended.
   void take(const contact_news& x, std::function<void(bool)> changed);
@@ -29,17 +37,24 @@ public:
   void forget_remarks(std::function<void()> then);
 
   /// Reads them first, if need be: few connections ever look at them.
-  void when_known(std::function<void()> then);
+  void when_known(std::function<void()> then) {
+    rows_.read({}, SIZE_MAX, std::move(then));
+  }
+
+  /// The same, but only for is_full().
+  void when_counted(std::function<void()> then) {
+    rows_.read({}, 0, std::move(then));
+  }
 
   /// Whether the list has no place for another one.
   bool is_full(wire::contact_list which, size_t most) const {
-    return book_->count(which) >= most;
+    return rows_.count(which) >= most;
   }
 
   /// Whether `is` holds for one of them, once they are known.
   template <class Is>
   bool any(Is is) const {
-    return std::any_of(book_->begin(), book_->end(), [&is](const auto& x) { return is(x.second); });
+    return std::ranges::any_of(rows_.book(), [&is](const auto& x) { return is(x.second); });
   }
 
   /// Sets the deadline by the request that ends first.
@@ -52,15 +67,13 @@ public:
   }
 
 private:
-  void load(const std::vector<row>& found);
+  void expire_and_forget();
   void write(effect change, std::vector<user_id> who, std::function<void()> then);
 
   inbox_state& state_;
   inbox_io& io_;
   presence& people_;
-  on_demand<contact_book> book_;
-  bool known_ = false;
-  std::vector<std::function<void()>> waiting_; ///< Until they are known.
+  contact_rows rows_;
   std::chrono::microseconds expire_at_ = never;
 };
 

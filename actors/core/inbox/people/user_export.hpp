@@ -11,6 +11,8 @@ namespace parley::core {
 /// where the next one begins, so any node can go on after any failure.
 ///
 ///   account --> reports --> contacts --> files --> each listed conversation --> each unlisted one
+///
+/// A conversation is the user's rows in it, its records, and in a room its log and its bans.
 class user_export {
 public:
   user_export(inbox_state& state, inbox_io& io) : state_(state), io_(io) {}
@@ -23,6 +25,7 @@ private:
 
   void read(const page_ptr& x, std::vector<query> queries,
             void (user_export::*then)(const page_ptr&, const rows&));
+  void when_audited(const waiting_request& x, std::function<void()> then);
   void send_file(const waiting_request& x, const wire::export_user& body);
   void go_on(const page_ptr& x);
   void take_account(const page_ptr& x, const rows& found);
@@ -32,7 +35,13 @@ private:
   void take_files(const page_ptr& x, const rows& found);
   void take_entry(const page_ptr& x, const rows& found);
   void take_conversation(const page_ptr& x, const rows& found);
-  void take_messages(const page_ptr& x, const rows& found);
+  void read_on(const page_ptr& x);
+  void go_on_within(const page_ptr& x);
+  void take_entries(const page_ptr& x, const rows& found);
+  void read_records(const page_ptr& x, seq_t last);
+  void take_records(const page_ptr& x, const rows& found);
+  void take_log(const page_ptr& x, const rows& found);
+  void take_bans(const page_ptr& x, const rows& found);
   void answer(const page& x);
 
   inbox_state& state_;

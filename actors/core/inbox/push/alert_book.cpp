@@ -49,6 +49,7 @@ void alert_book::load(std::span<const std::vector<row>> found, const std::functi
   if (!is_partial_)
     return read_all(then);
   badge_ = stored_.badge;
+  thread_badge_ = stored_.thread_badge;
   shown_ = stored_.shown;
   unread_due_ = timer_;
   for (auto& one : found.subspan(2))
@@ -67,7 +68,7 @@ void alert_book::take(const std::vector<row>& found) {
       if (auto& known = courses_[lack.device]; lack.failures != waits_alone && !known.has_new_token
                                                && lack.not_before > known.not_before)
         known = {lack.failures, lack.not_before};
-    all_[id] = {read, read.share, read.shown != 0};
+    all_[id] = {read, read.share, read.shown != 0, read.thread_share};
   }
 }
 
@@ -78,9 +79,10 @@ void alert_book::read_all(const std::function<void()>& then) {
     checks_timer_ = timer_ != 0;
     unread_due_ = 0;
     erased_.clear();
-    badge_ = shown_ = 0;
+    badge_ = thread_badge_ = shown_ = 0;
     for (auto& [id, x] : all_) {
       badge_ += x.share;
+      thread_badge_ += x.thread_share;
       shown_ += x.shown ? 1 : 0;
     }
     then();
@@ -150,11 +152,12 @@ void alert_book::write(conversation_id id, std::function<void()> then) {
 }
 
 void alert_book::put(conversation_id id, effect& to) {
-  auto& [x, share, shown] = all_[id];
+  auto& [x, share, shown, thread_share] = all_[id];
   badge_ = badge_ + x.share - std::exchange(share, x.share);
+  thread_badge_ = thread_badge_ + x.thread_share - std::exchange(thread_share, x.thread_share);
   shown_ = shown_ + (x.shown != 0 ? 1 : 0) - (std::exchange(shown, x.shown != 0) ? 1 : 0);
   schedule_.update(id, x);
-  if (schedule_.contains(id) || x.noted != 0 || x.shown != 0 || x.share != 0)
+  if (schedule_.contains(id) || x.noted != 0 || x.shown != 0 || x.share != 0 || x.thread_share != 0)
     return to.put(keys::alerted(state_.id, id), record::encode(x));
   to.erase(keys::alerted(state_.id, id));
   all_.erase(id);
@@ -166,7 +169,7 @@ void alert_book::put(conversation_id id, effect& to) {
 void alert_book::put_summary(effect& to) {
   alert_summary now;
   if (state_.list.indexed && state_.is_open() && (is_partial_ || !all_.empty()))
-    now = {badge_, shown_, marks_from_ ? 1u : 0u, state_.epoch};
+    now = {badge_, shown_, marks_from_ ? 1u : 0u, state_.epoch, thread_badge_};
   if (state_.list.indexed)
     now.put(state_.id, stored_, to);
   stored_ = now;
@@ -235,7 +238,7 @@ void alert_book::clear(effect& in) {
     return put_timer(in);
   }
   auto entries = std::exchange(all_, {});
-  badge_ = shown_ = 0;
+  badge_ = thread_badge_ = shown_ = 0;
   marks_from_.reset();
   schedule_.clear();
   put_summary(in);
@@ -246,8 +249,9 @@ void alert_book::clear(effect& in) {
 
 // -- sums -------------------------------------------------------------------------------------
 
-uint32_t alert_book::badge() const {
-  return static_cast<uint32_t>(std::min<uint64_t>(badge_, INT32_MAX));
+uint32_t alert_book::badge(bool with_threads) const {
+  return static_cast<uint32_t>(
+    std::min<uint64_t>(badge_ + (with_threads ? thread_badge_ : 0), INT32_MAX));
 }
 
 bool alert_book::shows_other_than(conversation_id id) const {

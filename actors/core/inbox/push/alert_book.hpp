@@ -98,8 +98,8 @@ public:
 
   // -- sums --
 
-  /// Returns the sum of the shares.
-  uint32_t badge() const;
+  /// Returns the sum of the shares, and if asked for of the thread shares.
+  uint32_t badge(bool with_threads = false) const;
 
   /// Returns true if another conversation has a notification.
   bool shows_other_than(conversation_id id) const;
@@ -114,8 +114,9 @@ public:
 private:
   struct entry {
     record::alerted row;
-    uint32_t share = 0; ///< As the totals have it.
-    bool shown = false; ///< Likewise.
+    uint32_t share = 0;        ///< As the totals have it.
+    bool shown = false;        ///< Likewise.
+    uint32_t thread_share = 0; ///< Likewise.
   };
 
   void read_all(const std::function<void()>& then);
@@ -131,6 +132,7 @@ private:
   alert_schedule schedule_;
   std::map<device_id, course> courses_;
   uint64_t badge_ = 0;
+  uint64_t thread_badge_ = 0;
   uint64_t shown_ = 0;
   alert_summary stored_;
   std::optional<conversation_id> marks_from_; ///< Where review_all() continues.

@@ -198,9 +198,14 @@ alert_rule alert_rules::why_not(const wire::message& x) const {
     return {"thread", "it stands only in a thread, which the user has read or does not follow"};
   if (!counts_only_mentions() || mentions_user(x))
     return {};
+  if (auto thread = seen_.followed.find(content->thread());
+      thread != seen_.followed.end() && thread->second < x.seq
+      && box_.settings.notify == wire::notify_level::all)
+    return {};
   if (crowded_)
-    return {"large_room",
-            "it has no mention that the user allows, and in so large a room only mentions notify"};
+    return {
+      "large_room",
+      "it has no mention that the user allows, and in so large a room only mentions and followed threads notify"};
   return {"notify_mentions",
           "it has no mention that the user allows, and the user has set 'notify' to mentions"};
 }
@@ -209,6 +214,15 @@ uint32_t alert_rules::share() const {
   auto count =
     counts_only_mentions() ? std::min(mentions_.size(), limits::mentions_counted) : unread();
   return why_none().empty() ? static_cast<uint32_t>(std::min<uint64_t>(count, INT32_MAX)) : 0;
+}
+
+uint32_t alert_rules::thread_share() const {
+  auto counts = [this](const record::thread_mention& x) {
+    return x.root >= seen_.first && people_.is_among(x.by, state_.privacy().mention);
+  };
+  return seen_.member && why_none().empty()
+           ? static_cast<uint32_t>(std::ranges::count_if(seen_.member->thread_mentions, counts))
+           : 0;
 }
 
 /// Picks among the messages that are newly noted, and those that were shown. The others between
@@ -258,7 +272,8 @@ std::optional<record::need> alert_rules::review(record::alerted& x,
     x.noted = seen_.head.seq;
   auto [kind, seq] = choose(x, notes);
   std::optional<record::need> result;
-  if (share() != x.share && (!only_counts || notes.seq > x.noted))
+  if ((share() != x.share || thread_share() != x.thread_share)
+      && (!only_counts || notes.seq > x.noted))
     result = record::need::badge;
   if (seq != x.shown || kind != x.kind)
     result = record::need::silent;
@@ -272,6 +287,7 @@ std::optional<record::need> alert_rules::review(record::alerted& x,
   if (seq != x.shown)
     x.failure.clear();
   x.share = share();
+  x.thread_share = thread_share();
   x.kind = kind;
   x.shown = seq;
   x.crowded = crowded_;

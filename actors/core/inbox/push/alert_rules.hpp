@@ -84,6 +84,7 @@ private:
   bool counts_only_mentions() const;
   uint64_t unread() const;
   uint32_t share() const;
+  uint32_t thread_share() const;
   pick newest_unread(const record::alerted& x, seq_t noted) const;
   pick choose(const record::alerted& x, const noted_messages& notes) const;
 

@@ -219,7 +219,7 @@ void alert_sender::send(device_id device, push_job job,
   job.user = state_.id;
   job.user_name = state_.account->name;
   job.number = ++jobs_;
-  job.badge = book_.badge();
+  job.badge = book_.badge(job.to.thread_mentions);
   under_way_[job.number] =
     [this, token = record::token_claim{id_of(job.to), state_.id, device, job.to.since},
      collapsible = tokens_.is_collapsible(&job.to, job.kind),

@@ -10,7 +10,8 @@ namespace {
 
 /// Each field is a row with its index as the number; 0 has no row. DO NOT CHANGE: it is on disk.
 constexpr std::array summary_fields{&alert_summary::badge, &alert_summary::shown,
-                                    &alert_summary::reviews_all, &alert_summary::epoch};
+                                    &alert_summary::reviews_all, &alert_summary::epoch,
+                                    &alert_summary::thread_badge};
 
 } // namespace
 

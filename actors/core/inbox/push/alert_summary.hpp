@@ -18,6 +18,8 @@ struct alert_summary {
   /// and may have led the shard in another epoch.
   uint64_t epoch = 0;
 
+  uint64_t thread_badge = 0; ///< The sum of the thread shares.
+
   static query query_of(user_id user);
   static alert_summary in(const std::vector<row>& found);
 

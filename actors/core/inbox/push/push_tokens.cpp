@@ -1,7 +1,6 @@
 #include "actors/core/inbox/push/push_tokens.hpp"
 
 #include "actors/core/access/forbidden.hpp"
-#include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/push/quiet_hours.hpp"
 #include "actors/core/inbox/push/token_check.hpp"
 #include "schema/limits/push.hpp"
@@ -178,6 +177,8 @@ const push_app* push_tokens::app_named(std::string_view name) const {
 std::string_view why_pushes_pause(const inbox_state& state) {
   if (state.tenant_policy.state() == wire::tenant_state::suspended)
     return "the tenant is suspended";
+  if (state.is_deactivated())
+    return "the account is deactivated";
   return state.is_locked() ? "the account is locked" : "";
 }
 

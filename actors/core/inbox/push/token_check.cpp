@@ -103,7 +103,9 @@ record::push_token token_of(const wire::set_push& x, const push_app& app) {
           x.data_only,
           std::string{x.words.message},
           std::string{x.words.deleted},
-          std::string{x.words.call}};
+          std::string{x.words.call},
+          0,
+          x.thread_mentions};
 }
 
 token_id id_of(const record::push_token& x) {

@@ -126,6 +126,8 @@ wire::delivery_step delivery_query::delivered(const conversation_excerpt& seen,
     return {yes};
   if (listed.box.left != 0) // The room takes no receipts of former members.
     return {unknown, "left", "the user has left the conversation since"};
+  if (state_.is_deactivated())
+    return {pending, "deactivated", "the account is deactivated"};
   if (state_.is_locked())
     return {pending, "locked", "the account is locked"};
   if (state_.tenant_policy.why_closed() != ec::none)

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <map>
 #include <memory>
 
 namespace parley::core {
@@ -63,12 +64,15 @@ private:
   void read_list() {
     auto what = query_behind(state_, *request_.from, after_);
     what.current = true;
+    what.by_sort_time = true;
     what.tags.assign(asked_.tags.begin(), asked_.tags.end());
     select_rows(state_, store_, what, [self = shared_from_this()](const list_selection& found) {
       for (auto& x : *found.rows)
         if (x.entry.box.kind != wire::conversation_kind::direct
-            || (found.more && &x == &found.rows->back()))
-          self->candidates_.push_back(place_of(x));
+            || (found.more && &x == &found.rows->back())) {
+          self->candidates_.push_back({std::max<time_us>(x.entry.sort_time(), 1), x.id});
+          self->active_[x.id] = x.entry.active();
+        }
       self->index_goes_on_ = found.more;
       self->go_on();
     });
@@ -120,7 +124,8 @@ private:
       auto& kept = rooms_.emplace_back(*std::move(room));
       auto& shown = page_.rooms.emplace_back(room_of(after_.id, kept, true));
       shown.data = kept.data;
-      shown.active = after_.active;
+      shown.sort_time = after_.active;
+      shown.active = asked_.name.empty() ? kept.active : active_[after_.id];
       bytes_ += kept.data.size() + kept.title.size();
     }
   }
@@ -141,7 +146,8 @@ private:
   bool index_goes_on_ = true;
   unsigned reads_ = 0;
   std::deque<activity_place> candidates_;
-  std::deque<record::conversation> rooms_; ///< The page points into them.
+  std::map<conversation_id, time_us> active_; ///< Of the candidates from a list.
+  std::deque<record::conversation> rooms_;    ///< The page points into them.
   wire::active_rooms page_;
   size_t bytes_ = 0;
 };

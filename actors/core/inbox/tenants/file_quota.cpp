@@ -1,6 +1,6 @@
 #include "actors/core/inbox/tenants/file_quota.hpp"
 
-#include "actors/core/inbox/tenants/tenant_usage.hpp"
+#include "actors/core/writer/tenant_usage.hpp"
 #include "schema/tenants.hpp"
 
 #include <utility>

@@ -1,5 +1,6 @@
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
 
+#include "schema/rows/public_account.hpp"
 #include "schema/tenants.hpp"
 
 namespace parley::core {
@@ -25,7 +26,7 @@ void read_seen(inbox_io& io, const origin& asker, std::vector<query> queries, bo
       auto& one = seen.results[i];
       auto user = one.empty() ? user_id{} : keys::user_at_end(one[0].key.bytes());
       auto account = user && one[0].key == keys::account(user)
-                       ? record::decode<record::account>(one[0].value.bytes())
+                       ? record::decode_public_account(one[0].value.bytes())
                        : std::nullopt;
       if (!account || is_seen_in(*account, asker.tenant))
         continue;

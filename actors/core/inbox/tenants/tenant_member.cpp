@@ -1,17 +1,17 @@
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 
-#include "actors/core/inbox/erasing/erasing.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
-#include "actors/core/inbox/tenants/tenant_usage.hpp"
+#include "actors/core/writer/tenant_usage.hpp"
 #include "schema/tenants.hpp"
 
 namespace parley::core {
 
 namespace {
 
-bool may_make_user(const request& x) {
+bool may_take_seat(const request& x) {
   auto login = wire::login_in(x.body);
-  return wire::is_any<wire::put_user, wire::issue_token, wire::import_account>(x.body)
+  return wire::is_any<wire::put_user, wire::issue_token, wire::import_account,
+                      wire::reactivate_user>(x.body)
          || (login != nullptr && !login->jwt.empty());
 }
 
@@ -28,7 +28,7 @@ void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant) {
   if (tenant.empty() || state.tenant_policy.state())
     return;
   record::outbox news;
-  news.order = {record::tenant_order::verb::announce, std::string{tenant}};
+  news.order = {record::job_order::verb::announce, std::string{tenant}};
   news.ordered = {tenant_owner(tenant)};
   effect change;
   auto tell = put_outbox(state, {std::move(news)}, change);
@@ -48,35 +48,53 @@ complaint why_no_new_user(const inbox_state& state) {
 /// Without an account, the policy is that of the tenant in which a request might make one.
 bool tenant_member::ready(const inbox_event& x, const std::function<void()>& then) {
   auto asked = std::get_if<requests>(&x);
-  if (asked == nullptr && !std::holds_alternative<pulse>(x)
-      && !std::holds_alternative<tenant_news>(x) && !may_notify(x))
+  if (asked == nullptr && !std::holds_alternative<pulse>(x) && !std::holds_alternative<job_news>(x)
+      && !may_notify(x))
     return true;
-  auto may_make =
-    !state_.account && asked != nullptr && state_.id != nobody_in(shard_of(state_.id));
+  auto may_make = !state_.account && asked != nullptr;
   std::string_view tenant = may_make ? asked->from->tenant : state_.tenant();
+  auto lacks_seat = may_make || (asked != nullptr && state_.is_deactivated());
   if (state_.tenant_policy.is_fresh(tenant, state_.policies, state_.now.steady))
-    return !may_make || knows_users(*asked, then);
-  auto read = [this, then](auto queries, const auto& take) {
+    return !lacks_seat || knows_users(*asked, then);
+  return state_.tenant_policy.renew(tenant, tenant_owner(tenant), state_.policies,
+                                    state_.now.steady, reader(then))
+         && (!lacks_seat || knows_users(*asked, then));
+}
+
+bool tenant_member::knows_app_words(const inbox_event& x, const std::function<void()>& then) {
+  auto sets_name = [](const request& y) { return wire::is_any<wire::set_profile>(y.body); };
+  if (auto asked = std::get_if<requests>(&x);
+      asked == nullptr || std::ranges::none_of(asked->items, sets_name))
+    return true;
+  auto& view = state_.app_policy;
+  if (!view)
+    view = std::make_unique<policy_view>();
+  return view->is_fresh(app_policy_name, state_.policies, state_.now.steady)
+         || view->renew(app_policy_name, app_words_owner(), state_.policies, state_.now.steady,
+                        reader(then));
+}
+
+policy_view::reader tenant_member::reader(const std::function<void()>& then) {
+  return [this, then](auto queries, const auto& take) {
     io_.load_elsewhere(std::move(queries), [take, then](const rows& found) {
       take(found.code == ec::none ? &found.results : nullptr);
       then();
     });
   };
-  return state_.tenant_policy.renew(tenant, tenant_owner(tenant), state_.policies,
-                                    state_.now.steady, read)
-         && (!may_make || knows_users(*asked, then));
 }
 
 bool tenant_member::knows_users(const requests& x, const std::function<void()>& then) {
   if (state_.tenant_policy.quotas().users == 0 || has_counted_
-      || std::ranges::none_of(x.items, may_make_user))
+      || std::ranges::none_of(x.items, may_take_seat))
     return true;
-  read_account_usage(io_, tenant_tag(x.from->tenant), [this, then](const auto& sums) {
-    state_.tenant_users = sums ? std::optional{users_in(sums->total)} : std::nullopt;
-    has_counted_ = true;
-    then();
-    has_counted_ = false;
-  });
+  read_account_usage(io_, tenant_tag(state_.account ? state_.tenant() : x.from->tenant),
+                     [this, then](const auto& sums) {
+                       state_.tenant_users =
+                         sums ? std::optional{users_in(sums->total)} : std::nullopt;
+                       has_counted_ = true;
+                       then();
+                       has_counted_ = false;
+                     });
   return false;
 }
 

@@ -12,7 +12,7 @@ namespace parley::core {
 /// first thing that is made in it.
 void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant);
 
-/// Returns why no further user can be made in the tenant of the request.
+/// Returns why no further user can be made or reactivated in the tenant of the request.
 complaint why_no_new_user(const inbox_state& state);
 
 /// Keeps an account apart from other tenants.
@@ -28,6 +28,9 @@ public:
   /// Returns true if the tenant's policy and usage are known as far as the event needs them. If
   /// not, they are being read, and `then` follows.
   bool ready(const inbox_event& x, const std::function<void()>& then);
+
+  /// The same for the word lists of the whole app.
+  bool knows_app_words(const inbox_event& x, const std::function<void()>& then);
 
   /// Counts the user as active in this month, if a device is online or has just logged in.
   void meter_activity() {
@@ -47,6 +50,7 @@ public:
   bool turns_away(const check_user& x);
 
 private:
+  policy_view::reader reader(const std::function<void()>& then);
   bool knows_users(const requests& x, const std::function<void()>& then);
   void meter_first_activity();
   void pass_on(const waiting_request& x);

@@ -1,5 +1,6 @@
 #include "actors/core/room/additions/addition_import.hpp"
 
+#include "actors/core/room/additions/scheduled_messages.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/additions.hpp"
@@ -23,10 +24,11 @@ frame as_scheduled(conversation_id in, const origin& from, const wire::imported_
 void import_additions(room_state& room, room_log& log, seq_t seq, const wire::imported_message& x,
                       subject& of) {
   for (auto& one : x.annotations) {
+    auto picture = one.name == wire::link_preview ? x.picture : std::string_view{};
     auto describes_edit = x.edited && (one.seq == 0 || one.seq > seq);
     of.now.annotations.push_back({std::string{one.name}, std::string{one.data},
-                                  describes_edit ? seq + 1 : seq,
-                                  one.name == wire::link_preview && !x.picture.empty()});
+                                  describes_edit ? seq + 1 : seq, !picture.empty(),
+                                  static_cast<uint32_t>(picture.size())});
   }
   if (!x.picture.empty())
     log.rows().put(keys::picture(room.id, seq),
@@ -60,7 +62,7 @@ complaint check_imported_scheduled(const room_state& room,
 }
 
 void import_scheduled(room_state& room, room_log& log, const origin& from,
-                      std::span<const wire::imported_message> xs) {
+                      std::span<const wire::imported_message> xs, const std::vector<row>& stored) {
   for (time_us place = 0; auto& x : xs) {
     auto id =
       digest_of("imported", key{}.id(from.user).number(static_cast<uint64_t>(place)).bytes()) | 1;
@@ -70,7 +72,10 @@ void import_scheduled(room_state& room, room_log& log, const origin& from,
                           .message = std::string{as_scheduled(room.id, from, x).bytes()},
                           .role = from.role};
     log.put_task({row.due, id, {record::task_kind::scheduled, from.user}});
-    log.rows().put(keys::scheduled(room.id, from.user, id), record::encode(row));
+    auto at = keys::scheduled(room.id, from.user, id);
+    if (auto before = std::ranges::find(stored, at, &parley::row::key); before != stored.end())
+      row.metered = record::decode<record::scheduled>(before->value.bytes()).value_or(row).metered;
+    put_scheduled_row(log, at, row);
     log.flush_if_complete();
   }
 }

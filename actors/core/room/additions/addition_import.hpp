@@ -16,7 +16,8 @@ complaint check_imported_scheduled(const room_state& room,
 
 /// Stores all scheduled messages of one sender. Their ids follow from their places, so a repeat
 /// writes the same rows.
+/// `stored` has the rows that an earlier attempt has written for the sender.
 void import_scheduled(room_state& room, room_log& log, const origin& from,
-                      std::span<const wire::imported_message> xs);
+                      std::span<const wire::imported_message> xs, const std::vector<row>& stored);
 
 } // namespace parley::core

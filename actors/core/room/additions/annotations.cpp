@@ -62,7 +62,8 @@ complaint annotations::set(const origin& from, const wire::annotate& body, subje
                     record::encode(record::picture{std::string{body.picture}}));
   else if (stored.picture)
     log_.rows().erase(keys::picture(room_.id, body.seq));
-  stored = {std::string{body.name}, std::string{body.data}, room_.head + 1, !body.picture.empty()};
+  stored = {std::string{body.name}, std::string{body.data}, room_.head + 1, !body.picture.empty(),
+            static_cast<uint32_t>(body.picture.size())};
   known_.write(body.seq);
   log_.store_aside(from, {.members{}, .target = body.seq, .annotation = body.name});
   return ec::none;

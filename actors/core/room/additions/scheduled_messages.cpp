@@ -57,32 +57,6 @@ bool is_repeat_of(const record::scheduled& known, const wire::schedule& x) {
   return known.at == x.at && (!message || message->counter == digest_of(x.content));
 }
 
-void forget_in_scheduled(room_log& log, const record::wipe& what, const row& x) {
-  auto row = record::decode<record::scheduled>(x.value.bytes()).value_or(record::scheduled{});
-  auto at = x.key.bytes();
-  auto sender = keys::user_at_end(at.substr(0, owner_bytes + sizeof(user_id)));
-  if (std::ranges::count(what.users, sender) != 0) {
-    log.rows().erase(x.key);
-    log.timers().erase({row.due, keys::seq_at_end(at)}, log.rows());
-  } else if (frame message{row.message};
-             what.forget && take_name_out(message, what.users.front())) {
-    row.message = message.bytes();
-    log.rows().put(x.key, record::encode(row));
-  }
-}
-
-/// Calls `use` with each row of a range, a page at a time. Requests wait meanwhile.
-void walk_rows(room_log& log, lookups& reads, const key_range& range,
-               const std::function<void(const row&)>& use) {
-  reads.load({{range, limits::page_rows, limits::page_bytes}},
-             [&log, &reads, range, use](const rows& found) {
-               std::ranges::for_each(found.results[0], use);
-               log.flush();
-               if (!found.results[0].empty())
-                 walk_rows(log, reads, behind(found.results[0], range), use);
-             });
-}
-
 bool is_event_about(user_id user, const row& x) {
   auto event = decode_stored_event(x.value.bytes());
   auto names_user =
@@ -204,7 +178,8 @@ void scheduled_messages::decide(const waiting_request& x, const wire::unschedule
   if (row->state == scheduled_state::sent)
     return log_.refuse(x, {ec::too_late, "the scheduled message has been sent"});
   if (row->state != scheduled_state::cancelled) {
-    *row = {row->at, row->due, scheduled_state::cancelled};
+    *row = {
+      .at = row->at, .due = row->due, .state = scheduled_state::cancelled, .metered = row->metered};
     put(x.from->user, body.id, *row);
   }
   log_.answer(x, shown_scheduled(room_.id, body.id, *row));
@@ -233,7 +208,7 @@ void scheduled_messages::put(user_id user, uint64_t id, record::scheduled& row) 
     if (other.at == row.at && other.state == row.state && other.state == scheduled_state::waiting)
       row.due = std::max(row.due, other.due + 1);
   log_.put_task({row.due, id, {record::task_kind::scheduled, user}});
-  log_.rows().put(keys::scheduled(room_.id, user, id), record::encode(row));
+  put_scheduled_row(log_, keys::scheduled(room_.id, user, id), row);
   log_.building().shows.push_back(
     {room_.id, {user}, show{wire::encode_answer(0, shown_scheduled(room_.id, id, row))}});
 }
@@ -268,7 +243,7 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
   if (row == nullptr || row->state != scheduled_state::waiting || room_.is_forgotten(user)) {
     end_repeats(log_, x, id);
     if (row != nullptr && row->due <= room_.now.trusted())
-      log_.rows().erase(keys::scheduled(room_.id, user, id));
+      erase_scheduled(log_, keys::scheduled(room_.id, user, id), *row);
     return;
   }
   auto due = as_due_send(*row, id);
@@ -279,7 +254,11 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
   auto bytes = log_.take_answer();
   auto outcome = std::move(wire::decode_server(bytes)->body);
   if (auto stored = std::get_if<wire::sent>(&outcome)) {
-    *row = {.at = row->at, .due = row->due, .state = scheduled_state::sent, .seq = stored->seq};
+    *row = {.at = row->at,
+            .due = row->due,
+            .state = scheduled_state::sent,
+            .seq = stored->seq,
+            .metered = row->metered};
   } else {
     auto& why = std::get<wire::error>(outcome);
     if (why.retryable)
@@ -295,18 +274,33 @@ void scheduled_messages::fire(const waiting_request& x, uint64_t id) {
   put(user, id, *row);
 }
 
-void erase_timers_of(room_state& room, room_log& log, lookups& reads, const record::wipe& what) {
-  if (room.rules.format < record::format_with_additions)
-    return;
-  walk_rows(log, reads, keys::scheduled(room.id),
-            [&log, what](const row& x) { forget_in_scheduled(log, what, x); });
-  if (!what.forget)
-    return;
-  for (auto& range : keys::own_events(room.id))
-    walk_rows(log, reads, range, [&log, user = what.users.front()](const row& x) {
-      if (is_event_about(user, x))
-        log.rows().erase(x.key);
-    });
+void put_scheduled_row(room_log& log, const key& at, record::scheduled& row) {
+  row.metered = log.meter_beside(row.metered, row.message.size());
+  log.rows().put(at, record::encode(row));
+}
+
+void erase_scheduled(room_log& log, const key& at, const record::scheduled& row) {
+  std::ignore = log.meter_beside(row.metered, 0);
+  log.rows().erase(at);
+}
+
+void forget_in_scheduled(room_state&, room_log& log, const record::wipe& what, const row& x) {
+  auto row = record::decode<record::scheduled>(x.value.bytes()).value_or(record::scheduled{});
+  auto at = x.key.bytes();
+  auto sender = keys::user_at_end(at.substr(0, owner_bytes + sizeof(user_id)));
+  if (std::ranges::count(what.users, sender) != 0) {
+    erase_scheduled(log, x.key, row);
+    log.timers().erase({row.due, keys::seq_at_end(at)}, log.rows());
+  } else if (frame message{row.message};
+             what.forget && take_name_out(message, what.users.front())) {
+    row.message = message.bytes();
+    put_scheduled_row(log, x.key, row);
+  }
+}
+
+void forget_in_event(room_state&, room_log& log, const record::wipe& what, const row& x) {
+  if (is_event_about(what.users.front(), x))
+    log.rows().erase(x.key);
 }
 
 } // namespace parley::core

@@ -61,8 +61,15 @@ private:
   std::unique_ptr<rows_by_id> found_; ///< Those of the user whose request is at the front.
 };
 
-/// Erases the scheduled messages of the users of a wipe. The name of a deleted user also leaves
-/// those of others, and the events of timers.
-void erase_timers_of(room_state& room, room_log& log, lookups& reads, const record::wipe& what);
+// These two keep the tenant's usage in step with the row of a scheduled message.
+void put_scheduled_row(room_log& log, const key& at, record::scheduled& row);
+void erase_scheduled(room_log& log, const key& at, const record::scheduled& row);
+
+/// Erases a scheduled message of the users of a wipe. The name of a deleted user also leaves those
+/// of others.
+void forget_in_scheduled(room_state& room, room_log& log, const record::wipe& what, const row& x);
+
+/// Erases a waiting event of a timer or a vote, if it is about the deleted user.
+void forget_in_event(room_state& room, room_log& log, const record::wipe& what, const row& x);
 
 } // namespace parley::core

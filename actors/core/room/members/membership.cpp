@@ -84,8 +84,10 @@ record::outbox move_members(room_state& room, room_log& log, const origin& from,
     auto outside = room.members.list_of(user, now);
     auto found = room.members.find(user);
     auto member = found == nullptr ? record::member{} : *found;
+    auto sort_time = sort_time_for(member, *room.conversation, room.ordinal, room.last_time);
     if (enters) {
-      if (outside != wire::member_list::invited && kind == event::joined && found != nullptr)
+      if (outside != wire::member_list::invited && kind == event::joined && found != nullptr
+          && has_stay(*found))
         count_return(member, now);
       member.name = name;
       member.shown = member.truly = {seq - 1, seq - 1};
@@ -102,6 +104,7 @@ record::outbox move_members(room_state& room, room_log& log, const origin& from,
     member.removed = !enters && kind != event::left;
     member.admin = member.senior = false;
     member.data.clear();
+    member.thread_mentions.clear();
     if (!is_restricted_role(room, member.app_role))
       member.app_role.clear();
     member.owner = kind == event::created && user == from.user;
@@ -111,12 +114,16 @@ record::outbox move_members(room_state& room, room_log& log, const origin& from,
     news.members.push_back(listed_as(room, user, room.conversation->title));
     news.members.back().guest =
       user != from.user && !from.is_trusted() && outside != wire::member_list::asking;
+    if (!enters && room.rules.format >= record::format_with_channels)
+      news.members.back().sort_time = sort_time;
     if (!enters) // The inbox no longer asks what the user has read by writing.
       news.members.back().headstart.read =
         std::max(member.truly.read, member.own ? member.own->seen : 0);
   }
   if (enters)
     drop_outsiders(room, log, ids_of(who));
+  if (room.conversation->access == wire::room_access::open) // Directories show the count.
+    log.building().changes_conversation = true;
   return news;
 }
 
@@ -190,6 +197,14 @@ void note_strangers(room_state& room, room_log& log, const people& who) {
   row.invitation = {.room = room.id, .is_note = true};
   row.invited = ids_of(who);
   log.put_outbox({std::move(row), {}, 0});
+}
+
+void remember_watcher(room_state& room, room_log& log, const origin& who) {
+  room.members.put(
+    who.user,
+    {.name = who.name, .joined = no_stay.first, .left = no_stay.last, .since = room.now.trusted()},
+    log.rows());
+  note_strangers(room, log, {{who.user, who.name}});
 }
 
 void give_title(record::conversation& x, user_id by, time_us at) {
@@ -271,6 +286,8 @@ void tell_further_lists(room_state& room, room_log& log) {
 void set_picture(room_state& room, room_log& log, user_id by, std::string_view bytes) {
   room.conversation->picture = bytes.empty() ? 0 : room.head + 1;
   room.conversation->pictured_by = bytes.empty() ? user_id{} : by;
+  room.conversation->picture_bytes =
+    log.meter_beside(room.conversation->picture_bytes, bytes.size());
   log.rows().put(keys::room_picture(room.id),
                  bytes.empty() ? frame{} : record::encode(record::picture{std::string{bytes}}));
 }

@@ -46,6 +46,10 @@ void drop_outsiders(room_state& room, room_log& log, std::span<const user_id> us
 /// it, so that erasing finds it. No device is told.
 void note_strangers(room_state& room, room_log& log, const people& who);
 
+/// Before a watcher's first change: stores a member's row without a stay, which mutes, slow mode,
+/// exports and erasures use.
+void remember_watcher(room_state& room, room_log& log, const origin& who);
+
 /// The title is that of `by` from now on.
 void give_title(record::conversation& x, user_id by, time_us at);
 void note_earlier_title(record::conversation& x, user_id by);

@@ -32,7 +32,24 @@ const record::member* roster::find(user_id user) const {
   return at == members_.end() ? nullptr : &at->second;
 }
 
+void roster::track(user_id user, const record::member* now) {
+  auto before = find(user);
+  auto listed = [](const record::member* x) {
+    return x != nullptr && x->left == 0 ? std::optional{std::pair{x->role(), x->app_role}}
+                                        : std::nullopt;
+  };
+  auto sanctions = [](const record::member* x) {
+    return x != nullptr ? std::pair{x->muted_until, x->removed} : std::pair<time_us, bool>{};
+  };
+  if (listed(before) != listed(now))
+    changed_[user] = true;
+  else if (sanctions(before) != sanctions(now))
+    changed_.try_emplace(user, false);
+}
+
 void roster::put(user_id user, const record::member& x, effect& rows) {
+  if (is_tracked_)
+    track(user, &x);
   current_ -= current(user) != nullptr;
   current_ += x.left == 0;
   last_change_ = std::max({last_change_, x.joined, x.left});
@@ -46,6 +63,8 @@ void roster::put(user_id user, const record::member& x, effect& rows) {
 }
 
 void roster::erase(user_id user, effect& rows) {
+  if (is_tracked_)
+    track(user, nullptr);
   current_ -= current(user) != nullptr;
   if (auto gone = members_.extract(user))
     end_rest(user, gone.mapped(), rows);
@@ -142,6 +161,8 @@ wire::member_list roster::list_of(user_id user, time_us now) const {
 }
 
 void roster::put_outsider(user_id user, const record::outsider& x, effect& rows) {
+  if (is_tracked_ && x.banned)
+    changed_.try_emplace(user, false);
   outsiders_[user] = x;
   rows.put(keys::outsider(id_, user), record::encode(x));
 }

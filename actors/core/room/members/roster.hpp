@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace parley::core {
@@ -82,9 +83,24 @@ public:
   void put_outsider(user_id user, const record::outsider& x, effect& rows);
   void erase_outsider(user_id user, effect& rows);
 
+  /// From now on, notes the users whose watches a change concerns.
+  void track_changes() noexcept {
+    is_tracked_ = true;
+  }
+
+  bool has_changes() const noexcept {
+    return !changed_.empty();
+  }
+
+  /// Returns these users, each with whether the list of members shows the change.
+  std::map<user_id, bool> take_changes() {
+    return std::exchange(changed_, {});
+  }
+
   void check_invariants(seq_t head) const;
 
 private:
+  void track(user_id user, const record::member* now);
   void note_for_all(effect& rows);
   void put_note(user_id user, record::member& x, effect& rows) const;
   void end_rest(user_id user, record::member& x, effect& rows) const;
@@ -95,6 +111,8 @@ private:
   size_t current_ = 0;
   seq_t last_change_ = 0;
   bool has_resting_ = false;
+  bool is_tracked_ = false;
+  std::map<user_id, bool> changed_;
 };
 
 } // namespace parley::core

@@ -37,6 +37,8 @@ void case_book::open(seq_t seq, record::report_case x, const record::evidence& e
   }
   put_evidence(seq, evidence);
   x.tenant = room_.tenant;
+  if (room_.conversation && !x.title.empty())
+    x.titled_by = room_.conversation->titled_by;
   if (!x.tenant.empty())
     log_.rows().put(keys::case_entry(tenant_owner(x.tenant), room_.id, seq),
                     record::encode(record::counter{1}));

@@ -1,7 +1,8 @@
 #include "actors/core/room/moderation/case_commands.hpp"
 
+#include "actors/core/access/forbidden.hpp"
+#include "actors/core/room/jobs/wipes.hpp"
 #include "actors/core/room/moderation/recall_targets.hpp"
-#include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/timeline/case_facts.hpp"
 #include "actors/core/timeline/shown_cases.hpp"
 #include "schema/codec.hpp"
@@ -57,8 +58,11 @@ void case_commands::execute(uint64_t ticket, const read_case_file& x) {
   });
 }
 
-void case_commands::execute(uint64_t ticket, const decide_case& x) {
-  carry_out(x, [this, ticket, seq = x.seq](ec code, const record::report_case& found) {
+void case_commands::execute(const command& order, const decide_case& x) {
+  auto ticket = order.ticket;
+  carry_out(x, [this, order, ticket, seq = x.seq](ec code, const record::report_case& found) {
+    if (code == ec::none)
+      log_.audit(order);
     answer({ticket, code, code == ec::no_request ? facts{} : facts_of(room_.id, seq, found)});
   });
 }
@@ -92,9 +96,11 @@ void case_commands::show(const waiting_request& x, seq_t seq, const record::repo
 void case_commands::decide(const waiting_request& x, const wire::judge_case& body) {
   carry_out({body.seq, body.version, body.decision, 0, std::string{body.tell}},
             [this, x, seq = body.seq](ec code, const record::report_case& found) {
-              if (code == ec::none)
-                log_.answer(x, shown_case(room_.id, seq, found));
-              else if (code == ec::no_request)
+              if (code == ec::none) {
+                log_.audit(x);
+                return log_.answer(x, shown_case(room_.id, seq, found));
+              }
+              if (code == ec::no_request)
                 log_.refuse(x, {code, std::string{no_such_case}});
               else if (code == ec::conflict)
                 log_.refuse(x, {code, "the case was decided or has changed: read it again"});
@@ -102,6 +108,21 @@ void case_commands::decide(const waiting_request& x, const wire::judge_case& bod
                 log_.refuse(x,
                             {code, "only a case about messages can be erased; dismiss it instead"});
             });
+}
+
+void case_commands::decide(const waiting_request& x, const wire::delete_case& body) {
+  cases_.find(body.seq, [this, x, seq = body.seq](const record::report_case& found) {
+    if (!is_kept(found))
+      return log_.refuse(x, {ec::no_request, std::string{no_such_case}});
+    if (found.held)
+      return log_.refuse(x, forbidden("an operator keeps this case",
+                                      "they can delete it with parleyctl report delete"));
+    log_.use_reserve(true);
+    cases_.erase(seq, found);
+    log_.audit(x);
+    log_.answer(x, wire::done{});
+    log_.use_reserve(false);
+  });
 }
 
 bool case_commands::is_kept(const record::report_case& x) const noexcept {
@@ -173,15 +194,20 @@ void case_commands::tell(const record::report_case& of, const decide_case& x) {
   }
 }
 
-void case_commands::execute(uint64_t ticket, const keep_case& x) {
-  with_case(ticket, x.seq, [this, ticket, x](record::report_case& found) {
+void case_commands::execute(const command& order, const keep_case& x) {
+  auto ticket = order.ticket;
+  with_case(ticket, x.seq, [this, order, ticket, x](record::report_case& found) {
     if (x.until <= room_.now.trusted()) {
+      log_.use_reserve(true);
       cases_.erase(x.seq, found);
-      return answer({ticket, ec::none, {{"deleted", true}}});
+      log_.audit(order);
+      answer({ticket, ec::none, {{"deleted", true}}});
+      return log_.use_reserve(false);
     }
     found.until = x.until;
     found.held = true;
     cases_.change(x.seq, found);
+    log_.audit(order);
     answer({ticket, ec::none, facts_of(room_.id, x.seq, found)});
   });
 }

@@ -11,12 +11,13 @@ public:
 
   void execute(uint64_t ticket, const show_case& x);
   void execute(uint64_t ticket, const read_case_file& x);
-  void execute(uint64_t ticket, const decide_case& x);
-  void execute(uint64_t ticket, const keep_case& x);
+  void execute(const command& order, const decide_case& x);
+  void execute(const command& order, const keep_case& x);
 
   // The same for backends.
   void decide(const waiting_request& x, const wire::get_case& body);
   void decide(const waiting_request& x, const wire::judge_case& body);
+  void decide(const waiting_request& x, const wire::delete_case& body);
 
 private:
   using conclusion = std::function<void(ec, const record::report_case&)>;

@@ -96,22 +96,20 @@ void copy_with_edits(const room_state& room, const row_reader& read, const origi
 
 } // namespace
 
-void gather_evidence(const room_state& room, const row_reader& read, user_id reporter,
+void gather_evidence(const room_state& room, const row_reader& read, const origin& reporter,
                      const std::vector<seq_t>& seqs,
                      const std::function<void(record::evidence)>& then) {
-  auto member = room.members.find(reporter);
-  if (member == nullptr)
+  if (room.members.find(reporter.user) == nullptr && !room.is_watcher(reporter))
     return then({});
   auto ends = seqs;
   if (seqs.empty())
-    ends.push_back(visible_end(*member, room.committed_head) + 1);
+    ends.push_back(visible_end(room.view_of(reporter), room.committed_head) + 1);
   std::vector<query> windows;
   windows.reserve(ends.size());
   for (auto seq : ends)
     windows.push_back(
       {keys::messages(room.id, seq - std::min<seq_t>(seq, limits::evidence_window), seq - 1)});
-  read(std::move(windows), [&room, read, reporter, seqs, then](const rows& found) {
-    const origin who{.user = reporter};
+  read(std::move(windows), [&room, read, who = reporter, seqs, then](const rows& found) {
     auto messages = seqs;
     for (auto seq : context_in(room, who, found))
       if (std::ranges::find(messages, seq) == messages.end())

@@ -10,7 +10,7 @@ namespace parley::core {
 
 /// Copies the messages at `seqs` and those before each, all with their edits, as `reporter` sees
 /// them. If that is too much, the reported ones come first. Without `seqs` it takes the last ones.
-void gather_evidence(const room_state& room, const row_reader& read, user_id reporter,
+void gather_evidence(const room_state& room, const row_reader& read, const origin& reporter,
                      const std::vector<seq_t>& seqs,
                      const std::function<void(record::evidence)>& then);
 

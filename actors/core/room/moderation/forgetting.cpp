@@ -130,6 +130,18 @@ void forget_picture(room_state& room, room_log& log, const origin& by) {
   log.flush();
 }
 
+/// Erases the reasons of the bans that `is_by_user`. The bans stay.
+template <class Is>
+void forget_reasons(room_state& room, room_log& log, Is is_by_user) {
+  for (auto [user, ban] : room.members.outsiders())
+    if (!ban.reason.empty() && is_by_user(ban)) {
+      ban.reason.clear();
+      ban.banned_by = {};
+      room.members.put_outsider(user, ban, log.rows());
+      log.flush_if_complete();
+    }
+}
+
 void say_farewell(room_state& room, room_log& log, user_id other, user_id gone) {
   record::outbox row{room.id, room.relation.next_version(), wire::conversation_kind::direct, {}};
   row.contacts = {{other, farewell_of(gone, room.now.wall)}};
@@ -170,14 +182,32 @@ void put_without_name(room_log& log, const row& x, user_id user) {
       changed = true;
       auto seq = keys::seq_at_end(x.key.bytes()) + i;
       log.note_revision(seq);
-      if (keys::is_of_messages(x.key))
-        log.note_size(seq, size, messages[i].size_bytes());
+      log.note_size(seq, size, messages[i].size_bytes());
     }
   if (!changed)
     return;
   log.rows().put(x.key, join_messages(messages));
   log.note_row_change();
   log.flush_if_complete();
+}
+
+/// Before format 14 only the log knows who wrote the reason for a ban.
+void forget_in_log(room_state& room, room_log& log, const record::wipe& what, const row& x) {
+  auto stored = wire::decode_server(x.value);
+  auto entry = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+  auto event = entry != nullptr ? std::get_if<wire::event>(&entry->body) : nullptr;
+  if (event == nullptr)
+    return;
+  auto has_words = what.all_words && !event->text.empty() && entry->time >= what.since
+                   && std::ranges::count(what.users, entry->sender) != 0;
+  if (has_words) {
+    forget_reasons(room, log, [text = event->text](const record::outsider& ban) {
+      return !ban.banned_by && ban.reason == text;
+    });
+    event->text = {};
+  }
+  if ((what.forget && replace_name(*entry, what.users.front())) || has_words)
+    log.rows().put(x.key, wire::encode(*stored));
 }
 
 void forget_member(room_state& room, room_log& log, user_id user) {
@@ -217,6 +247,9 @@ void forget_words(room_state& room, room_log& log, const record::wipe& what) {
     forget_greeting(room, log, user, what.since);
     if (room.is_direct() && what.since == 0 && room.members.find(user) != nullptr)
       forget_knock(room, log, user); // Its message may have expired.
+    forget_reasons(room, log, [&](const record::outsider& ban) {
+      return ban.banned_by == user && ban.since >= what.since;
+    });
     auto& x = room.conversation;
     if (x && x->pictured_by == user)
       forget_picture(room, log, on_behalf_of(what.by));

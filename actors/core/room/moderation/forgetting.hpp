@@ -13,8 +13,11 @@ bool names(const wire::message& record, user_id user);
 /// Replaces the user's name in a record. Returns false if it has none.
 bool take_name_out(frame& record, user_id user);
 
-/// Writes a row of messages or of the room's log again, if it has the name.
+/// Writes a row of messages again, if it has the name.
 void put_without_name(room_log& log, const row& x, user_id user);
+
+/// Writes an entry of the room's log again, without the words and the name that a wipe erases.
+void forget_in_log(room_state& room, room_log& log, const record::wipe& what, const row& x);
 
 /// The user's rows as member and outsider, the conversation's row, and the other one's rows of a
 /// direct chat. From then on the user writes nothing here: see room_access.hpp.
@@ -24,12 +27,12 @@ void forget_member(room_state& room, room_log& log, user_id user);
 /// It serves two users who have no chat.
 void forget_asker(room_state& room, room_log& log, user_id user);
 
-/// What the users of a wipe wrote outside the timeline: a greeting, and the title of a room, which
-/// becomes `deleted_name`.
+/// What the users of a wipe wrote outside the timeline: a greeting, the reasons for bans, and a
+/// room's picture and title, which becomes `deleted_name`.
 void forget_words(room_state& room, room_log& log, const record::wipe& what);
 
 // Orders for the shards that may have notices and events of the conversation
-// (core/inbox/held_copies.hpp).
+// (core/keeper/shard/held_copies.hpp).
 void forget_name_in_notices(room_state& room, room_log& log, const record::wipe& what);
 void forget_room_in_notices(room_state& room, room_log& log);
 

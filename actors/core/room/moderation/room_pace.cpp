@@ -3,15 +3,20 @@
 
 namespace parley::core {
 
-const record::member* room_pace::bound_member(user_id user) const {
-  auto member = room_.members.current(user);
+const record::member* room_pace::bound_member(const origin& who) const {
+  if (room_.is_moderated_by(who))
+    return nullptr;
+  if (room_.is_watcher(who))
+    return room_.allows(who, permission::skip_pace) == ec::none ? nullptr
+                                                                : room_.members.find(who.user);
+  auto member = room_.members.current(who.user);
   return member != nullptr && (room_.standing_of(*member).can & set_of(permission::skip_pace)) == 0
            ? member
            : nullptr;
 }
 
 bool room_pace::lets_write(const waiting_request& x) {
-  auto member = bound_member(x.from->user);
+  auto member = bound_member(*x.from);
   if (member == nullptr || member->vouched || room_.conversation->newcomers == 0)
     return true;
   std::chrono::microseconds wait = std::chrono::seconds{room_.conversation->newcomers};
@@ -23,7 +28,7 @@ bool room_pace::lets_write(const waiting_request& x) {
 
 bool room_pace::takes_turn(const waiting_request& x) {
   std::chrono::seconds every{room_.conversation->slow};
-  if (every.count() == 0 || bound_member(x.from->user) == nullptr)
+  if (every.count() == 0 || bound_member(*x.from) == nullptr)
     return true;
   auto now = room_.now.steady;
   auto [last, fresh] = sent_at_.try_emplace(x.from->user, now);
@@ -50,7 +55,7 @@ bool room_pace::is_within_quota(const waiting_request& x) {
 
 bool room_pace::lets_mention_all(const waiting_request& x) {
   auto now = room_.now.steady;
-  auto is_privileged = bound_member(x.from->user) == nullptr;
+  auto is_privileged = bound_member(*x.from) == nullptr;
   auto& last = is_privileged ? privileged_mention_ : any_mention_;
   auto is_early = now < last.next_at;
   if (is_early && !last.is_recalled) {

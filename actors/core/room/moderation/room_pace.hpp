@@ -52,7 +52,7 @@ private:
 
   bool takes_turn(const waiting_request& x);
   bool is_within_quota(const waiting_request& x);
-  const record::member* bound_member(user_id user) const;
+  const record::member* bound_member(const origin& who) const;
 
   room_state& room_;
   room_log& log_;

@@ -24,11 +24,16 @@ void export_requests::decide(const waiting_request& x, const wire::export_page& 
     return log_.refuse(x, refusals::needs_read_scope());
   if (!body.timers.empty())
     return read_timers(x, body.timers);
+  if (!body.after && room_.rules.format >= record::format_with_audit)
+    log_.append_apart([this, &x] { log_.audit(x); }); // An export also works on a full disk.
   std::vector<user_id> users;
   std::vector<query> wanted;
   auto& all = room_.members.members();
   for (auto at = all.upper_bound(body.after);
        at != all.end() && users.size() < limits::exported_members; ++at) {
+    if (auto& y = at->second;
+        !room_.is_direct() && !has_stay(y) && y.muted_until == 0 && !y.removed) // A watcher.
+      continue;
     users.push_back(at->first);
     wanted.push_back(
       {keys::hidden(room_.id, at->first, room_.first(), room_.head), limits::hidden_per_member});
@@ -161,7 +166,7 @@ wire::member_state export_requests::state_of(const record::member& x) const {
   if (auto read = std::max(x.truly.read, x.own ? x.own->seen : 0);
       read < visible_end(x, room_.head))
     result.unread_from = read + 1;
-  result.unlisted = room_.is_direct() && !has_stay(x);
+  result.unlisted = !has_stay(x);
   result.removed = x.removed;
   result.app_role = x.app_role;
   result.outsider = x.outsider;

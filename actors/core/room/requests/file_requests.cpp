@@ -47,7 +47,9 @@ void file_requests::decide(const waiting_request& x, const wire::keep_file& body
 void file_requests::show_picture(const waiting_request& x, const wire::get_file& body) {
   auto of_room = body.seq == room_.conversation->picture;
   if (!room_.sees(*x.from, body.seq)
-      && !(of_room && (room_.participant(x.from->user) || room_.is_read_by(*x.from))))
+      && !(of_room
+           && (room_.participant(x.from->user) || room_.is_read_by(*x.from)
+               || room_.is_watcher(*x.from))))
     return log_.refuse(x, ec::unknown_file);
   auto show = [this, x, body](const rows& found) {
     auto picture = found.results[0].empty() || !found.results[1].empty()

@@ -24,7 +24,7 @@ history_requests::history_requests(room_state& room, room_log& log, lookups& rea
 void history_requests::decide(const waiting_request& x, const wire::read_history& body) {
   find_since(x,
              {body.from, body.to == 0 ? UINT64_MAX : body.to, body.limit, body.back, body.shared,
-              body.thread, body.pinned, body.folded},
+              body.thread, body.pinned, body.folded, body.skip},
              body.since, body.until);
 }
 
@@ -88,7 +88,7 @@ void history_requests::show_folded(const waiting_request& x, excerpt what) {
   };
   scan_folded(reader_for(x),
               {room_.id, room_.view_of(*x.from, what.shared), what.from, what.to, what.back,
-               rows_of_page(what.limit)},
+               rows_of_page(what.limit), what.skip},
               show);
 }
 

@@ -28,6 +28,7 @@ private:
     seq_t thread = 0;
     bool pinned = false;
     bool folded = false;
+    wire::skipped_events skip = wire::skipped_events::none;
   };
 
   row_reader reader_for(const waiting_request& x);

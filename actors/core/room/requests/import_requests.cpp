@@ -142,7 +142,17 @@ bool import_requests::ready(const waiting_request& x, const wire::import_batch& 
         checks_.know_file(person_of(message.sender).first, message.content, x.from->bound) && known;
   if (auto first = continuation_in(body))
     known = responses_.know_continued(*first) && known;
-  return known && know_gone(body);
+  return known && know_gone(body) && know_scheduled(body);
+}
+
+/// A batch may be written again, and must not be metered twice.
+bool import_requests::know_scheduled(const wire::import_batch& body) {
+  if (body.scheduled.empty() || scheduled_)
+    return true;
+  if (log_.is_settled() && !reads_.hold_up())
+    reads_.load({{keys::scheduled(room_.id, person_of(body.scheduled.front().sender).first)}},
+                [this](const rows& found) { scheduled_ = found.results[0]; });
+  return false;
 }
 
 /// The batch's first tombstones may share their row of gone messages with those of earlier batches.
@@ -312,6 +322,7 @@ void import_requests::decide(const waiting_request& x, const wire::import_batch&
     take(*x.from, body);
   ordinals_.reset();
   gone_.clear();
+  scheduled_.reset();
   subjects_.forget_some();
   if (wrong != ec::none)
     return log_.refuse(x, wrong);
@@ -381,6 +392,7 @@ void import_requests::begin(const origin& from, const wire::import_batch& body) 
   made.newcomers = head.newcomers;
   made.sealable = head.sealable;
   made.type = head.type;
+  room_.apply_defaults(true);
   made.orphaned = head.orphaned ? record::orphaned_before_import : 0;
   made.imports_inviters = head.inviters != wire::imported_inviters::usual;
   if (made.imports_inviters)
@@ -430,7 +442,7 @@ void import_requests::put_message(const wire::imported_message& x, bool is_root)
   }
   responses_.put(seq, x, of);
   if (!of.now.empty())
-    log_.rows().put(keys::revised(room_.id, seq), record::encode(of.now));
+    put_revised(room_, log_, seq, of.now);
   if (is_root)
     subjects_.add(seq, std::move(of));
   log_.flush_if_complete();
@@ -492,7 +504,7 @@ void import_requests::put_scheduled(std::vector<wire::imported_message> xs) {
   from.role = checks_.of(from.user).service ? record::role::service : record::role::person;
   for (auto& x : xs)
     x.content = without_closed_names(x.content);
-  import_scheduled(room_, log_, from, xs);
+  import_scheduled(room_, log_, from, xs, *scheduled_);
 }
 
 /// The two of a direct chat have read everything, unless a batch says otherwise.
@@ -526,7 +538,9 @@ void import_requests::put_member(const wire::member_state& x) {
   }
   member.headstart = {visible_end(member, last), read, (*ordinals_)[read]};
   member.shown = member.truly = {visible_end(member, last), visible_end(member, read)};
-  if (x.unlisted) { // As if the user's settings held back what is written next.
+  if (x.unlisted && !room_.is_direct()) { // A watcher.
+    member = {name, false, no_stay.first, no_stay.last};
+  } else if (x.unlisted) { // As if the user's settings held back what is written next.
     member = {name, false, no_stay.first, no_stay.last};
     member.waits_from = last + 1;
     member.before = room_.ordinal;

@@ -41,6 +41,7 @@ private:
   people named_in(const wire::import_batch& body) const;
   bool know_ordinals(const std::vector<wire::member_state>& members, seq_t last);
   bool know_gone(const wire::import_batch& body);
+  bool know_scheduled(const wire::import_batch& body);
   complaint check(const wire::import_batch& body) const;
   complaint check_threads_and_pins(const wire::import_batch& body) const;
   complaint check_users(const wire::import_batch& body) const;
@@ -73,6 +74,7 @@ private:
   std::optional<std::map<seq_t, ordinal_t>>
     ordinals_;                   ///< For the members of the batch at the front.
   std::map<key, uint64_t> gone_; ///< The rows of gone messages that this batch changes.
+  std::optional<std::vector<row>> scheduled_; ///< Those that the sender in this batch has.
 };
 
 } // namespace parley::core

@@ -1,6 +1,7 @@
 #include "actors/core/room/requests/list_requests.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/members/member_search.hpp"
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/refusals.hpp"
 #include "actors/core/room/size_limits.hpp"
@@ -14,22 +15,29 @@
 namespace parley::core {
 
 list_requests::list_requests(room_state& room, room_log& log, lookups& reads,
-                             const audience& online)
-    : room_(room), log_(log), reads_(reads), online_(online) {
+                             const audience& online, std::function<profile_cache&()> profiles)
+    : room_(room), log_(log), reads_(reads), online_(online), profiles_(std::move(profiles)) {
   // nop
 }
 
 void list_requests::decide(const waiting_request& x, const wire::get_room&) {
   if (room_.is_direct())
     return log_.refuse(x, refusals::needs_room());
-  if (!room_.participant(x.from->user) && !room_.is_managed_by(*x.from))
+  if (!room_.participant(x.from->user) && !room_.is_managed_by(*x.from)
+      && !room_.is_watcher(*x.from))
     return log_.refuse(x, ec::not_member);
   auto shown = room_of(room_.id, *room_.conversation, x.from->is_service());
-  shown.data = room_.conversation->data;
+  if (x.from->kind == caller_kind::viewer)
+    shown.tags.clear();
+  else
+    shown.data = room_.conversation->data;
   shown.threads_apart = room_.type() != nullptr && room_.type()->threads_apart;
   shown.limited = limited_features(room_, online_);
   shown.tenant = x.from->is_service() ? room_.tenant : std::string_view{};
   shown.can = names_in(permissions, room_.can(*x.from));
+  shown.members = static_cast<uint32_t>(room_.members.size());
+  shown.watchable = room_.is_watchable();
+  shown.viewers = room_.viewers;
   if (room_.allows(*x.from, permission::see_members) != ec::none)
     shown.announcement = room_.conversation->announcement;
   log_.answer(x, std::move(shown));
@@ -37,25 +45,45 @@ void list_requests::decide(const waiting_request& x, const wire::get_room&) {
 
 void list_requests::decide(const waiting_request& x, const wire::list_members& body) {
   auto asker = x.from->user;
-  if (!room_.participant(asker) && !room_.is_managed_by(*x.from))
+  if (!room_.participant(asker) && !room_.is_managed_by(*x.from) && !room_.is_watcher(*x.from))
     return log_.refuse(x, ec::not_member);
   auto newest = body.which == wire::member_list::newest;
   if (body.which != wire::member_list::members && !newest)
     return list_outsiders(x, body);
   if (auto wrong = room_.allows(*x.from, permission::see_members); wrong != ec::none)
     return log_.refuse(x, wrong);
+  auto most = limit_of(body) + 1;
+  if (!body.prefix.empty())
+    return find_members(
+      room_, profiles_(), body.prefix, body.after, most,
+      [this, x](std::vector<user_id> found) { show_members(x, std::move(found)); });
+  show_members(x, newest ? newest_after(body.after, most) : by_id_after(body.after, most));
+}
+
+size_t list_requests::limit_of(const wire::list_members& x) {
+  auto with_data = wire::has_extra(x.with, wire::with_data);
+  return std::min(rows_of_page(x.limit), with_data ? limits::members_with_data : SIZE_MAX);
+}
+
+/// `users` has one more than the page if another follows.
+void list_requests::show_members(const waiting_request& x, std::vector<user_id> users) {
+  if (auto wrong = room_.allows(*x.from, permission::see_members); wrong != ec::none)
+    return log_.refuse(x, wrong); // It was lost during a search.
+  auto& body = std::get<wire::list_members>(x.what.body);
+  auto asker = x.from->user;
+  auto limit = limit_of(body);
+  auto with_data = wire::has_extra(body.with, wire::with_data);
   auto page = page_with_settings(*x.from);
   page.total = static_cast<uint32_t>(room_.is_direct() ? room_.members.members().size()
                                                        : room_.members.size());
-  auto with_data = wire::has_extra(body.with, wire::with_data);
-  auto limit = std::min(rows_of_page(body.limit), with_data ? limits::members_with_data : SIZE_MAX);
-  auto users = newest ? newest_after(body.after, limit + 1) : by_id_after(body.after, limit + 1);
   page.more = users.size() > limit;
   users.resize(std::min(users.size(), limit));
   auto is_admin = room_.has_rank_for(*x.from, permission::see_log);
   for (auto user : users) {
     auto& member = *room_.members.find(user);
-    auto reach = is_limited::readers(room_) ? record::reach{} : room_.reach_of(user, asker);
+    auto reach = is_limited::readers(room_) || room_.is_watcher(*x.from)
+                   ? record::reach{}
+                   : room_.reach_of(user, asker);
     page.members.push_back({user, member.name, member.owner, reach.delivered, reach.read,
                             member.role(), is_admin || user == asker ? member.muted_until : 0,
                             is_admin ? member.since : 0});
@@ -63,6 +91,8 @@ void list_requests::decide(const waiting_request& x, const wire::list_members& b
     page.members.back().outsider = member.outsider;
     if (with_data)
       page.members.back().data = member.data;
+    if (!body.prefix.empty())
+      profiles_().add_profile(user, page.people);
   }
   log_.answer(x, std::move(page));
 }

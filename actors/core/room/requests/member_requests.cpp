@@ -19,6 +19,26 @@
 
 namespace parley::core {
 
+namespace {
+
+/// Takes the non-members out of `who`. They can neither watch nor join until they are invited.
+void remove_watchers(room_state& room, room_log& log, const origin& by, people& who) {
+  people watchers;
+  std::erase_if(who, [&](const person& x) {
+    auto row = *room.members.find(x.first);
+    if (row.left == 0)
+      return false;
+    row.removed = true;
+    room.members.put(x.first, row, log.rows());
+    watchers.push_back(x);
+    return true;
+  });
+  if (!watchers.empty())
+    put_log_entry(room, log, by, {wire::event_kind::removed, names_of(watchers)});
+}
+
+} // namespace
+
 member_requests::member_requests(room_state& room, room_log& log, inbox_checks& checks,
                                  moderation_log& trail)
     : room_(room), log_(log), checks_(checks), trail_(trail) {
@@ -91,6 +111,7 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   room_.conversation->directory = body.directory;
   room_.conversation->sealable = body.sealable;
   room_.conversation->type = body.type;
+  room_.apply_defaults(x.from->is_service() || checks_.of(x.from->user).in_default_directory);
   if (body.sealed) // This epoch has no commit and is stale, so the first writer begins a group.
     room_.conversation->sealing = {.epoch = static_cast<uint64_t>(room_.now.wall),
                                    .switched = true};
@@ -305,13 +326,17 @@ void member_requests::decide(const waiting_request& x, const wire::kick& body) {
   for (auto& [user, name] : who)
     if (room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited)
       invited.push_back(user);
-  std::erase_if(who, [this](const person& y) { return !room_.members.current(y.first); });
+  std::erase_if(who, [this](const person& y) {
+    auto known = room_.members.find(y.first);
+    return known == nullptr || (known->left != 0 && (known->removed || !room_.is_watchable()));
+  });
   for (auto& [user, name] : who)
     if (user == x.from->user)
       return log_.refuse(x, forbidden("you cannot remove yourself", "leave the room instead"));
     else if (!room_.outranks(*x.from, user))
       return log_.refuse(x, refusals::not_outranked(name));
   drop_outsiders(room_, log_, invited);
+  remove_watchers(room_, log_, *x.from, who);
   if (!who.empty())
     trail_.add(*x.from, {wire::event_kind::removed, names_of(who)});
   change_members(room_, log_, x, wire::event_kind::removed, who);

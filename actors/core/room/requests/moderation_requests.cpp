@@ -1,8 +1,8 @@
 #include "actors/core/room/requests/moderation_requests.hpp"
 
 #include "actors/core/access/forbidden.hpp"
+#include "actors/core/room/jobs/wipes.hpp"
 #include "actors/core/room/members/membership.hpp"
-#include "actors/core/room/moderation/wipes.hpp"
 #include "actors/core/room/refusals.hpp"
 #include "actors/core/room/requests/app_settings.hpp"
 #include "schema/identity.hpp"
@@ -90,7 +90,9 @@ void moderation_requests::decide(const waiting_request& x, const wire::change_me
       [[fallthrough]];
     case wire::member_change::mute:
       for (auto& [user, name] : who)
-        if (!room_.members.current(user))
+        if (!room_.members.current(user)
+            && !(body.what == wire::member_change::mute && room_.is_watchable()
+                 && room_.members.find(user)))
           return log_.refuse(x, ec::not_member, name);
         else if (!room_.outranks(*x.from, user))
           return log_.refuse(x, refusals::not_outranked(name));
@@ -127,7 +129,7 @@ void moderation_requests::change_each(const waiting_request& x, const wire::chan
     } else {
       what.kind = wire::event_kind::muted;
       what.until = body.until;
-      auto member = *room_.members.current(user);
+      auto member = *room_.members.find(user);
       member.muted_until = body.until;
       room_.members.put(user, member, log_.rows());
     }
@@ -181,8 +183,15 @@ void moderation_requests::ban(const waiting_request& x, const people& who, const
   people outside;
   drop_outsiders(room_, log_, ids_of(fresh));
   for (auto& [user, name] : fresh) {
-    room_.members.put_outsider(
-      user, {name, true, room_.now.wall, how.until, std::string{how.reason}}, log_.rows());
+    room_.members.put_outsider(user,
+                               {name,
+                                true,
+                                room_.now.wall,
+                                how.until,
+                                std::string{how.reason},
+                                {},
+                                how.reason.empty() ? user_id{} : x.from->user},
+                               log_.rows());
     (room_.members.current(user) ? inside : outside).emplace_back(user, name);
   }
   log_.expect(how.until);

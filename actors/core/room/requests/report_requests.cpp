@@ -42,7 +42,7 @@ bool report_requests::ready(const waiting_request& x, const wire::report& body) 
       return true;
     if (std::ranges::any_of(body.seqs, [this](seq_t seq) { return seq > room_.committed_head; }))
       return false;
-    gather_evidence(room_, read, from, body.seqs,
+    gather_evidence(room_, read, *x.from, body.seqs,
                     [this](auto found) { evidence_ = std::move(found); });
     if (!evidence_)
       return false;

@@ -7,6 +7,7 @@
 #include "actors/core/room/members/membership.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
 #include "actors/core/room/timeline/search_index.hpp"
+#include "actors/core/room/timeline/thread_mentions.hpp"
 #include "schema/client/body_digest.hpp"
 #include "schema/client/content.hpp"
 #include "schema/client/mentions.hpp"
@@ -21,15 +22,6 @@
 namespace parley::core {
 
 namespace {
-
-std::set<user_id> users_mentioned_in(const wire::content& x) {
-  std::set<user_id> result;
-  if (x.extra)
-    for (auto given : wire::mentioned_in(*x.extra))
-      if (auto name = normalize_name(given))
-        result.insert(user_of(*name));
-  return result;
-}
 
 bool is_too_late(const origin& author, time_us age, std::chrono::microseconds limit) {
   return !author.is_service() && age > limit.count();
@@ -116,7 +108,13 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
   if (auto code = room_.verdict_on(x); code != ec::none)
     return refuse(code);
   auto at = subjects_.find(body.what.target);
-  if (at == nullptr || !room_.may_refer_to(from, body.what.target) || !at->takes(body.what.kind))
+  auto is_own =
+    at != nullptr && at->by == from.user && !room_.is_direct() && room_.keeps(body.what.target);
+  auto row = room_.members.find(from.user);
+  auto wrote_as_watcher = is_own && row != nullptr && !is_in_stay(*row, body.what.target)
+                          && !room_.conversation->type.empty();
+  if (at == nullptr || !(wrote_as_watcher || room_.may_refer_to(from, body.what.target))
+      || !at->takes(body.what.kind))
     return refuse(ec::unknown_message);
   if (!takes_back && !pace_.lets_write(x))
     return;
@@ -145,7 +143,8 @@ void revision_requests::revise(const waiting_request& x, const wire::revise& bod
       log_.note_row_change();
   }
   results_.store(x, body.counter, digest, std::move(what),
-                 room_.members.current(from.user) != nullptr || from.is_service(),
+                 room_.members.current(from.user) != nullptr || from.is_service()
+                   || room_.is_watcher(from),
                  judged.rewritten != nullptr,
                  of.apart ? shown_in::thread : late_.decide(from.user, body.unseen_from, false));
   if (takes_back)
@@ -222,7 +221,10 @@ complaint revision_requests::edit(const origin& from, wire::revision& what, subj
   if (wire::first_link(what.content.body) != wire::first_link(before.content().body))
     remove_annotation(room_, log_, from, what.target, of, wire::link_preview);
   put_naming(room_, log_, from.user, what.content);
-  if (!of.apart)
+  if (of.apart)
+    move_thread_mentions(room_, log_, {of.thread, what.target, from.user},
+                         users_mentioned_in(before.content()), users_mentioned_in(what.content));
+  else
     move_mentions(from.user, before.content(), what, silent);
   if (room_.is_sealed())
     forget_commits(room_, log_, from.user);
@@ -353,6 +355,8 @@ void revision_requests::decide(const waiting_request& x, const wire::hide& body)
   auto user = x.from->user;
   for (auto seq : body.seqs)
     subjects_.put_hidden(user, seq);
+  drop_thread_mentions(room_, log_, user,
+                       [&body](auto& y) { return std::ranges::count(body.seqs, y.seq) != 0; });
   std::optional<uint64_t> revisions;
   if (room_.conversation && room_.rules.format >= record::format_with_list_index)
     revisions = room_.conversation->revisions;

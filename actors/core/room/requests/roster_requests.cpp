@@ -20,6 +20,16 @@ namespace {
 /// So many members, with the room's title for each one's list, fit into one append.
 constexpr size_t members_per_event = limits::page_rows / 2;
 
+/// A roster resets a setting that it omits, unless the room has the app's default.
+std::string_view wanted(std::string_view given, std::string_view current,
+                        std::string_view app_default) {
+  return given.empty() && current == app_default ? app_default : given;
+}
+
+std::string_view type_after(const room_state& room, const wire::set_roster& x) {
+  return wanted(x.type, room.conversation->type, app_of(room.settings).room_type);
+}
+
 } // namespace
 
 bool roster_requests::ready(const waiting_request& x, const wire::set_roster& body) {
@@ -58,7 +68,7 @@ complaint roster_requests::check(const origin& from, const wire::set_roster& bod
                      "make the room managed with such a key");
   if (room_.conversation->dissolved)
     return ec::dissolved;
-  auto type = room_.type_named(body.type);
+  auto type = room_.type_named(type_after(room_, body));
   if (!body.type.empty() && type == nullptr)
     return no_such_type(body.type);
   for (auto& member : body.members)
@@ -125,12 +135,14 @@ void roster_requests::change_settings(const origin& from, const wire::set_roster
     give_title(now, from.user, room_.now.wall);
     tell_all_lists({renamed, {}, body.title});
   }
-  if (std::exchange(now.type, body.type) != body.type)
-    tell({type_changed, {}, body.type});
+  if (auto type = type_after(room_, body); std::exchange(now.type, type) != type)
+    tell({type_changed, {}, type});
   now.open = body.access == wire::room_access::open;
   if (std::exchange(now.access, body.access) != body.access)
     tell({.kind = access_changed, .members{}, .access = body.access});
-  if (std::exchange(now.directory, body.directory) != body.directory)
+  if (auto directory =
+        wanted(body.directory, now.directory, app_of(room_.settings).directory_in(room_.tenant));
+      std::exchange(now.directory, directory) != directory)
     tell({directory_changed, {}});
   if (auto data = wire::patch_data({}, body.data, SIZE_MAX).value_or("");
       std::exchange(now.data, data) != data)

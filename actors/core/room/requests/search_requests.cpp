@@ -70,7 +70,7 @@ search_requests::search_requests(room_state& room, room_log& log, lookups& reads
 
 void search_requests::decide(const waiting_request& x, const wire::search& body) {
   if (!room_.rules.search)
-    return log_.refuse(x, ec::unsupported);
+    return log_.refuse(x, ec::unsupported, search_is_off);
   if (body.prefix && !room_.rules.search_prefixes)
     return log_.refuse(x, ec::unsupported, "'prefix' needs --search-prefixes");
   search_query wanted{body.text, body.prefix};

@@ -115,6 +115,7 @@ void send_requests::store(const waiting_request& x, const wire::send& body, as_s
     put_naming(room_, log_, x.from->user, body.content);
     if (extra->thread != 0) {
       threads_.add_reply(*x.from, body.content);
+      notes_.on_reply(*x.from, threads_.followers(extra->thread));
       threads_.forget_some();
     }
   }

@@ -52,6 +52,34 @@ permission permission_for(const wire::change_room& x) {
   return permission::dissolve;
 }
 
+/// Only for the settings that would store an event even for the value that they have.
+bool has_value_already(const record::conversation& room, const wire::change_room& x) {
+  switch (x.what) {
+    case wire::room_change::title:
+      return room.title == x.text;
+    case wire::room_change::announcement:
+      return room.announcement == x.text;
+    case wire::room_change::picture:
+      return room.picture == 0 && x.text.empty();
+    case wire::room_change::access:
+      return room.access == x.access;
+    case wire::room_change::quiet:
+      return room.quiet == x.quiet;
+    case wire::room_change::keep:
+      return room.keep == x.keep;
+    case wire::room_change::inviters:
+      return room.inviters == x.inviters;
+    case wire::room_change::slow:
+      return room.slow == x.seconds;
+    case wire::room_change::newcomers:
+      return room.newcomers == x.seconds;
+    case wire::room_change::members_mention_all:
+      return room.members_mention_all == x.members_mention_all;
+    default:
+      return false;
+  }
+}
+
 } // namespace
 
 settings_requests::settings_requests(room_state& room, room_log& log, retention_line& kept,
@@ -72,6 +100,8 @@ void settings_requests::decide(const waiting_request& x, const wire::change_room
   if (needed == permission::pace && room_.rules.upgrading)
     return log_.refuse(x, ec::unsupported);
   auto& now = *room_.conversation;
+  if (body.if_changed && has_value_already(now, body))
+    return log_.answer(x, wire::change{room_.id, room_.head, false});
   auto changed = [&](wire::event what) { change_conversation(room_, log_, x, std::move(what)); };
   if (!now.type.empty() && needed == permission::open_mention_all)
     return log_.refuse(x, forbidden("this permission is set by the room's type",

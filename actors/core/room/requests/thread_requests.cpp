@@ -1,6 +1,8 @@
 #include "actors/core/room/requests/thread_requests.hpp"
 
 #include "actors/core/base/page.hpp"
+#include "actors/core/room/size_limits.hpp"
+#include "actors/core/room/timeline/thread_mentions.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/rich.hpp"
 
@@ -36,6 +38,7 @@ void thread_requests::read_all(const waiting_request& x, seq_t upto) {
     room_.members.put(x.from->user, member, log_.rows());
     notes_.on_hidden(x.from->user);
   }
+  drop_thread_mentions(room_, log_, x.from->user, [upto](auto& y) { return y.seq <= upto; });
   log_.answer(x, wire::thread{.conversation = room_.id, .read = upto});
 }
 
@@ -53,7 +56,11 @@ void thread_requests::change(const waiting_request& x, const wire::change_thread
   else
     now = {body.following && !now.following ? end : now.read, body.following, !body.following};
   threads_.put_follower(body.root, user, now);
-  if (now != before && room_.type() != nullptr && room_.type()->threads_apart)
+  auto is_read = [&](auto& y) { return y.root == body.root && y.seq <= now.read; };
+  auto had_mentions = drop_thread_mentions(room_, log_, user, is_read);
+  if (had_mentions
+      || (now != before
+          && ((room_.type() != nullptr && room_.type()->threads_apart) || is_limited::push(room_))))
     notes_.on_hidden(user); // Devices may show a notification of a reply.
   wire::thread shown{room_.id, body.root, 0, 0, now.read, 0, now.following};
   count(x, {shown}, [this, x, is_news = now != before](std::vector<wire::thread> counted) {

@@ -1,4 +1,6 @@
 #include "actors/core/room/timeline/file_names.hpp"
+#include "actors/core/jobs/purge.hpp"
+#include "schema/tenants.hpp"
 
 namespace parley::core {
 
@@ -23,6 +25,17 @@ void put_namings(room_state& room, room_log& log, user_id keeper, uint64_t by,
                  std::vector<record::named_file> files) {
   if (files.empty())
     return;
+  auto note = [&](user_id subject, const file_ref& file) {
+    note_deleted_file(subject, keeper, file, shard_of(room.id), room.now.trusted(), log.rows());
+  };
+  for (auto& x : files) {
+    if (x.named || room.rules.format < record::format_with_jobs)
+      continue;
+    if (!x.forget) // Otherwise the conversation is deleted with its tenant.
+      note(as_confirmer(room.id), x.file);
+    if (!room.tenant.empty())
+      note(subject_of_tenant(tenant_tag(room.tenant)), x.file);
+  }
   log.put_outbox(
     {{room.id, by | keys::outbox_of_files, room.conversation->kind, {}, keeper, std::move(files)},
      {},

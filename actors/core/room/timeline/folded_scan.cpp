@@ -1,5 +1,6 @@
 #include "actors/core/room/timeline/folded_scan.hpp"
 
+#include "actors/core/timeline/member_events.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/delivery.hpp"
 #include "schema/limits/messages.hpp"
@@ -12,7 +13,8 @@ namespace parley::core {
 namespace {
 
 /// Only its ordinal tells the tombstone of a message from that of an edit or a reaction.
-std::vector<seq_t> timeline_records(const std::vector<row>& records, seq_t from) {
+std::vector<seq_t> timeline_records(const std::vector<row>& records, seq_t from,
+                                    wire::skipped_events skip) {
   std::vector<seq_t> result;
   ordinal_t before = 0;
   for (auto& row : records) {
@@ -22,8 +24,9 @@ std::vector<seq_t> timeline_records(const std::vector<row>& records, seq_t from)
     auto& x = std::get<wire::message>(stored->body);
     auto is_message = std::exchange(before, x.ordinal) != x.ordinal
                       && !std::holds_alternative<wire::revision>(x.body);
+    auto event = std::get_if<wire::event>(&x.body);
     if (x.seq >= from && x.aside == 0 && !x.apart
-        && (is_message || std::holds_alternative<wire::event>(x.body)))
+        && (event != nullptr ? !is_skipped(*event, skip) : is_message))
       result.push_back(x.seq);
   }
   return result;
@@ -62,7 +65,7 @@ void scan_folded(const row_reader& read, folded_scan x,
     x.from = to + 1;
   query records{keys::messages(x.conversation, std::max<seq_t>(from - 1, 1), to)};
   read({records}, [read, x = std::move(x), first = from, then](const rows& found) mutable {
-    auto seqs = timeline_records(found.results[0], first);
+    auto seqs = timeline_records(found.results[0], first, x.skip);
     if (x.back)
       std::ranges::reverse(seqs);
     x.found.insert(x.found.end(), seqs.begin(), seqs.end());

@@ -16,6 +16,7 @@ struct folded_scan {
   seq_t to = 0;
   bool back = false;
   size_t limit = 0;
+  wire::skipped_events skip = wire::skipped_events::none;
   std::vector<seq_t> found{}; ///< In the order of the scan.
   size_t scanned = 0;
 };

@@ -24,6 +24,8 @@ void remove_sender(wire::message& x) {
 /// Returns true if the event names members whom the room hides from this reader. Such an event was
 /// stored before the room had its present type, or by release 0.5.0 or earlier.
 bool names_hidden_members(const room_state& room, const wire::event& x, const origin& reader) {
+  if (!x.members.empty() && room.is_watcher(reader))
+    return room.allows(reader, permission::see_members) != ec::none;
   if (x.members.empty() || x.kind == wire::event_kind::offered || room.is_read_by(reader))
     return false;
   auto member = room.members.find(reader.user);

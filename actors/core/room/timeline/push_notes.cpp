@@ -51,6 +51,13 @@ void push_notes::note_message(const origin& from, const wire::content& x) {
     put({.seq = seq, .due = now, .users = {from.user}});
 }
 
+void push_notes::on_reply(const origin& from, std::vector<user_id> followers) {
+  if (!is_wanted() || !is_limited::push(room_))
+    return;
+  std::erase(followers, from.user);
+  put({.seq = room_.head + 1, .due = room_.now.trusted() + delay(), .users = std::move(followers)});
+}
+
 bool push_notes::takes_ring() {
   if (is_limited::rings(room_) || room_.now.steady < next_ring_)
     return false;
@@ -77,10 +84,10 @@ bool push_notes::may_have_notified_all(seq_t seq) const {
   return upto == 0 || seq <= upto;
 }
 
-void push_notes::on_redacted(seq_t seq, const std::set<user_id>& mentioned) {
+void push_notes::on_redacted(seq_t seq, const std::set<user_id>& mentioned, bool is_reply) {
   if (!is_wanted() || !is_limited::push(room_))
     return;
-  removal_notifies_all_ |= may_have_notified_all(seq) || mentioned.contains({});
+  removal_notifies_all_ |= may_have_notified_all(seq) || mentioned.contains({}) || is_reply;
   put({.due = room_.now.trusted(), .users = {mentioned.begin(), mentioned.end()}});
 }
 

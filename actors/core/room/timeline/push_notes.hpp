@@ -34,6 +34,9 @@ public:
       note_message(from, x);
   }
 
+  /// The next message is a reply. Its followers are notified also where only mentions notify.
+  void on_reply(const origin& from, std::vector<user_id> followers);
+
   /// The next record recalls a message.
   void on_recall();
 
@@ -41,7 +44,7 @@ public:
   void on_expiries();
 
   /// A message has become a tombstone. on_recall() or on_expiries() follows.
-  void on_redacted(seq_t seq, const std::set<user_id>& mentioned);
+  void on_redacted(seq_t seq, const std::set<user_id>& mentioned, bool is_reply);
 
   /// Retention has deleted these records. Plans no task, because the append may be dropped.
   void on_deleted(const std::vector<row>& records);

@@ -2,6 +2,7 @@
 
 #include "actors/core/room/members/direct_chat.hpp"
 #include "actors/core/room/timeline/file_names.hpp"
+#include "actors/core/room/timeline/thread_mentions.hpp"
 #include "actors/core/timeline/gone_messages.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/term_rows.hpp"
@@ -212,7 +213,10 @@ void redaction::redact(seq_t target, wire::tombstone left) {
   if (std::ranges::any_of(of.now.annotations, &record::annotation::picture))
     log_.rows().erase(keys::picture(room_.id, target));
   if (of.is == subject::message && (left.by != 0 || !of.now.empty())) {
-    of.now = {{}, left.by, {}, of.now.replies, of.now.last_reply};
+    of.now = {.recalled = left.by,
+              .replies = of.now.replies,
+              .last_reply = of.now.last_reply,
+              .metered = of.now.metered};
     subjects_.write(target);
   }
   if (of.thread != 0)
@@ -275,8 +279,11 @@ void redaction::erase_words(seq_t target, wire::tombstone left) {
   }
   for (auto user : mentioned)
     log_.rows().erase(keys::mention(room_.id, user, target));
-  if (subjects_.find(target)->is == subject::message)
-    notes_.on_redacted(target, mentioned);
+  if (auto& of = *subjects_.find(target); of.is == subject::message) {
+    notes_.on_redacted(target, mentioned, of.thread != 0);
+    if (of.apart)
+      move_thread_mentions(room_, log_, {of.thread, target, of.by}, mentioned, {});
+  }
   put_tombstones(all, left);
   if (!files.empty())
     put_namings(room_, log_, subjects_.find(target)->by,

@@ -110,7 +110,7 @@ void retention_line::expect_next() {
   if (room_.conversation && is_too_long(*room_.conversation, room_.committed_ordinal, keep))
     look_at_ = std::min(look_at_, room_.now.steady + soon);
   if (room_.conversation && room_.conversation->dissolved && room_.rules.keep.dissolved != 0
-      && room_.first() <= room_.head)
+      && !room_.conversation->deleted && room_.first() <= room_.head)
     look_at_ = std::min(look_at_, room_.now.steady + often);
   auto ages = keep.seconds != 0 && oldest_of(*room_.conversation) != nothing_left;
   if (ages && look_at_ == never) {
@@ -134,14 +134,17 @@ void retention_line::reclaim() {
     return;
   reclaiming_ = true;
   auto from = std::max<seq_t>(reclaimed_, 1);
-  reads_.look_up(
-    {{keys::messages(room_.id, from, room_.first() - 1), limits::page_rows, limits::page_bytes}},
-    [this, first = room_.first()](const rows& found) {
-      if (first == room_.first() || !found.results[0].empty())
-        return reclaim_page(found);
-      reclaiming_ = false; // The read has not covered what has expired meanwhile.
-      reclaim();
-    });
+  auto last = room_.first() - 1;
+  std::vector<query> page{
+    {keys::messages(room_.id, from, last), limits::page_rows, limits::page_bytes}};
+  if (!room_.tenant.empty())
+    page.push_back({keys::revised(room_.id, from, last), limits::page_rows});
+  reads_.look_up(std::move(page), [this, first = room_.first()](const rows& found) {
+    if (first == room_.first() || !found.results[0].empty())
+      return reclaim_page(found);
+    reclaiming_ = false; // The read has not covered what has expired meanwhile.
+    reclaim();
+  });
 }
 
 void retention_line::reclaim_page(const rows& found) {
@@ -159,6 +162,10 @@ void retention_line::reclaim_page(const rows& found) {
   log_.append_apart([this, &files, &found, upto] {
     for (auto& row : found.results[0])
       log_.note_size(keys::seq_at_end(row.key.bytes()), row.value.size_bytes(), 0);
+    for (auto& row : found.results.size() > 1 ? found.results[1] : std::vector<parley::row>{})
+      if (auto state = record::decode<record::revised>(row.value.bytes());
+          state && keys::seq_at_end(row.key.bytes()) < upto)
+        std::ignore = log_.meter_beside(state->metered, 0);
     for (auto& [keeper, named] : files) {
       auto last = named.empty() ? 0 : named.back().seq;
       put_namings(room_, log_, keeper, last | keys::outbox_of_age, std::move(named));

@@ -1,5 +1,7 @@
 #include "actors/core/room/timeline/room_log.hpp"
 
+#include "actors/core/access/audit_events.hpp"
+#include "actors/core/timeline/involvement.hpp"
 #include "actors/core/timeline/recent_revisions.hpp"
 #include "actors/core/timeline/retention.hpp"
 #include "actors/core/timeline/usage_rows.hpp"
@@ -10,6 +12,7 @@
 #include "schema/limits/additions.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/requests.hpp"
+#include "schema/rows/audit_rows.hpp"
 #include "schema/rows/message_row.hpp"
 #include "schema/tenants.hpp"
 
@@ -49,7 +52,10 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
   PARLEY_ASSERT(room_.conversation);
   auto& pending = building();
   auto is_message = std::holds_alternative<wire::content>(body);
-  room_.ordinal += is_message && where <= shown_in::late;
+  if (is_message && where <= shown_in::late)
+    ++room_.ordinal;
+  else
+    keep_sort_time(at != 0 ? at : room_.now.wall);
   room_.aside = where == shown_in::nowhere ? room_.aside + 1 : 0;
   room_.last_time = std::max(room_.last_time, at != 0 ? at : room_.now.wall);
   if (room_.conversation->first_time == nothing_left) {
@@ -64,10 +70,17 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
     plan_reorder();
   room_.members.note_change(pending.what);
   auto seq = ++room_.head;
-  auto bytes = wire::encode_answer(
-    0, wire::message{room_.id, seq, room_.ordinal, room_.last_time, from.user, from.name,
-                     from.sender(), counter, std::move(body), room_.aside,
-                     where == shown_in::thread, where == shown_in::late});
+  if (seq == 1 && room_.rules.backfill_level() != record::search_level::none) {
+    room_.conversation->indexed = room_.rules.backfill_level();
+    put_conversation();
+  }
+  wire::server_frame record{0, wire::message{room_.id, seq, room_.ordinal, room_.last_time,
+                                             from.user, from.name, from.sender(), counter,
+                                             std::move(body), room_.aside,
+                                             where == shown_in::thread, where == shown_in::late}};
+  if (!room_.is_direct() && room_.rules.format >= record::format_with_jobs)
+    index(std::get<wire::message>(record.body));
+  auto bytes = wire::encode(record);
   pending.bytes_to_come += bytes.size_bytes();
   if (!room_.tenant.empty())
     meter(seq, bytes.size_bytes(), is_message && at == 0);
@@ -75,6 +88,42 @@ stored_message& room_log::store(const origin& from, uint64_t counter,
   return pending.messages.emplace_back(
     stored_message{seq, room_.ordinal, room_.last_time, from.user, from.sender(), counter,
                    std::move(bytes), where == shown_in::timeline});
+}
+
+/// Before a record that is no message of the timeline. `first` is its time if it is the first one.
+void room_log::keep_sort_time(time_us first) {
+  auto& row = *room_.conversation;
+  if ((row.sort_time != 0 && row.sort_ordinal == room_.ordinal)
+      || room_.rules.format < record::format_with_channels)
+    return;
+  row.sort_time = room_.last_time != 0 ? room_.last_time : first;
+  row.sort_ordinal = room_.ordinal;
+  building().changes_conversation = true;
+}
+
+void room_log::index(const wire::message& x) {
+  if (room_.conversation->involved_from == 0) {
+    room_.conversation->involved_from = x.seq;
+    put_conversation();
+  }
+  involvement::put_named(x, rows());
+  auto entry = involvement::entry_of_sender(x);
+  if (entry == involvement::block_of(x.seq)) {
+    if (std::exchange(block_, entry) != entry)
+      writers_.clear();
+    auto at = std::ranges::lower_bound(writers_, x.sender);
+    if (at != writers_.end() && *at == x.sender)
+      return;
+    writers_.insert(at, x.sender);
+  }
+  involvement::put(room_.id, x.sender, entry, rows());
+}
+
+uint32_t room_log::meter_beside(uint32_t counted, size_t size) {
+  if (room_.tenant.empty() || room_.rules.format < record::format_with_jobs || counted == size)
+    return counted;
+  building().metered_bytes += static_cast<int64_t>(size) - counted;
+  return static_cast<uint32_t>(size);
 }
 
 /// The conversation that holds broadcasts has only their templates.
@@ -134,6 +183,7 @@ void room_log::reorder() {
   auto& row = *room_.conversation;
   row.active = room_.last_time != 0 ? room_.last_time : row.created;
   row.reorders = false;
+  row.indexed_time = room_.rules.format >= record::format_with_channels ? room_.sort_time() : 0;
   put_conversation();
 }
 
@@ -160,6 +210,23 @@ void room_log::tell_webhooks(event_type type, std::string_view user, facts what,
   if (!room_.tenant.empty())
     what.emplace_back("tenant", room_.tenant);
   tell_webhooks(type, std::move(what), user_of(user), timer);
+}
+
+void room_log::audit(record::audit what) {
+  if (room_.rules.format < record::format_with_audit)
+    return;
+  what.time = static_cast<time_us>(next_version(0));
+  what.tenant = room_.tenant;
+  audit_rows::put(same_bits<user_id>(room_.id), what, rows());
+}
+
+void room_log::audit(const waiting_request& x) {
+  audit(audit_record_of(*x.from, x.what.body));
+}
+
+void room_log::audit(const command& x) {
+  if (x.audit)
+    audit(*x.audit);
 }
 
 frame room_log::take_answer() {
@@ -189,8 +256,11 @@ void room_log::note_row_change() {
   building().changes_rows = room_.rules.format >= record::format_with_list_index;
 }
 
+/// The list of a watcher has no row for the room.
 void room_log::note_row_change(user_id user) {
-  if (room_.rules.format >= record::format_with_list_index)
+  auto member = room_.members.find(user);
+  auto is_watcher = member != nullptr && !has_stay(*member) && !room_.is_direct();
+  if (room_.rules.format >= record::format_with_list_index && !is_watcher)
     building().shows.push_back({room_.id, {user}, row_changed{room_.id}});
 }
 
@@ -210,6 +280,8 @@ void room_log::put_conversation() {
   row.pair = room_.relation.state();
   row.due = room_.due;
   row.tenant = room_.tenant;
+  if (row.access == wire::room_access::open && room_.rules.format >= record::format_with_channels)
+    row.members = static_cast<uint32_t>(room_.members.size());
   if (!std::exchange(room_.row_written, true) && !room_.tenant.empty())
     enter_tenant();
   room_.listed.follow(room_.id, row, room_.rules.format, rows());
@@ -231,7 +303,7 @@ void room_log::enter_tenant() {
   if (room_.tenant_policy.state())
     return;
   record::outbox news{room_.id, next_version(), {}, {}};
-  news.order = {record::tenant_order::verb::announce, room_.tenant};
+  news.order = {record::job_order::verb::announce, room_.tenant};
   news.ordered = {tenant_owner(room_.tenant)};
   put_outbox({std::move(news), {}, 0});
 }
@@ -330,8 +402,10 @@ void room_log::postpone(const waiting_request& x, time_us wait, std::string_view
 void room_log::flush() {
   if (!building_)
     return;
-  if (building_->revises)
+  if (building_->revises || building_->changes_conversation)
     put_conversation();
+  if (room_.members.has_changes())
+    building_->changed_members = room_.members.take_changes();
   auto is_metered = (building_->metered_messages | building_->metered_bytes) != 0;
   if (!building_->messages.empty()) // With the row of their results.
     building_->what.rows.reserve(building_->what.rows.size() + 2 + size_t{is_metered});
@@ -340,6 +414,7 @@ void room_log::flush() {
   put_messages(*building_);
   put_results(*building_);
   places_.cover(*building_);
+  building_->what.frees = building_->what.frees || uses_reserve_;
   room_.out->appends.push_back({shard_of(room_.id), epoch_, writer_, building_->number,
                                 std::move(building_->what), building_->droppable});
   room_.out->appends.back().may_wait = building_->may_wait;

@@ -52,6 +52,8 @@ struct pending_append {
   std::vector<user_id> resting{}; ///< It grants their rests.
   int64_t metered_messages = 0;   ///< What it adds to the tenant's usage.
   int64_t metered_bytes = 0;
+  std::map<user_id, bool> changed_members{}; ///< As roster::take_changes() returns them.
+  bool changes_conversation = false;         ///< The conversation's row is to be put at its end.
 
   /// Whether what comes next belongs into another one.
   bool full() const noexcept {
@@ -95,6 +97,11 @@ public:
   /// The same, with the conversation, its tenant and the user's name.
   void tell_webhooks(event_type type, std::string_view user, facts what, uint64_t timer = 0);
 
+  /// Adds a record of the audit trail, with the room's tenant, to the append that is being built.
+  void audit(record::audit what);
+  void audit(const waiting_request& x);
+  void audit(const command& x);
+
   /// Takes back the answer that was given last, to a request that the room has made itself.
   frame take_answer();
 
@@ -107,6 +114,17 @@ public:
 
   /// Tells the tenant's usage that a stored record has another size, or is gone.
   void note_size(seq_t seq, size_t before, size_t after);
+
+  /// Tells it that data beside the timeline, of which it has `counted` bytes, now has `size` bytes.
+  /// Returns what it counts from now on, which must be stored with that data.
+  [[nodiscard]] uint32_t meter_beside(uint32_t counted, size_t size);
+
+  /// Hands over what was built. Until the next call, appends may or may not use the reserve of a
+  /// full disk (core/jobs/disk_policy.hpp).
+  void use_reserve(bool yes) {
+    flush();
+    uses_reserve_ = yes;
+  }
 
   /// Lets the next purge of each replica rewrite the files that have rows of this conversation.
   void mark_for_purge() {
@@ -236,8 +254,10 @@ private:
   };
 
   void meter(seq_t seq, size_t bytes, bool is_message);
+  void index(const wire::message& x);
   void put_usage(pending_append& x);
   void plan_reorder();
+  void keep_sort_time(time_us first);
   void enter_tenant();
   void put_messages(pending_append& x) const;
   void put_results(pending_append& x) const;
@@ -251,6 +271,9 @@ private:
   uint64_t lazy_ = 0;    ///< The number of the last lazy append.
   uint64_t version_ = 0; ///< The last time that numbered an outbox row.
   bool has_only_note_ = false;
+  bool uses_reserve_ = false;
+  seq_t block_ = 0;              ///< Of the last record that got an entry for a whole block ...
+  std::vector<user_id> writers_; ///< ... and who has such an entry from this life, sorted.
   std::unique_ptr<usage_row> usage_;
   std::unique_ptr<pending_append> building_;
   fifo<std::unique_ptr<pending_append>> in_flight_;

@@ -39,13 +39,6 @@ void put_file_terms(room_state& room, room_log& log, seq_t seq, const wire::cont
   }
 }
 
-std::vector<uint64_t> numbers_of_terms(std::string_view text, bool prefixes) {
-  auto terms = terms_of(text, limits::terms_per_message, prefixes);
-  std::vector<uint64_t> result(terms.size());
-  std::ranges::transform(terms, result.begin(), number_of_term);
-  return result;
-}
-
 /// Includes prefixes, because --search-prefixes may have been on.
 std::set<uint64_t> possible_terms(const std::vector<std::string>& texts) {
   std::set<uint64_t> result;
@@ -83,9 +76,20 @@ std::string searched_text(const wire::message& x) {
   return content != nullptr ? text_of(*content) : std::string{};
 }
 
+std::vector<uint64_t> numbers_of_terms(std::string_view text, bool prefixes) {
+  auto terms = terms_of(text, limits::terms_per_message, prefixes);
+  std::vector<uint64_t> result(terms.size());
+  std::ranges::transform(terms, result.begin(), number_of_term);
+  return result;
+}
+
 void put_terms(room_state& room, room_log& log, seq_t seq, const wire::content& x) {
   if (x.extra && room.rules.format >= record::format_with_additions)
     put_file_terms(room, log, seq, x);
+  if (room.conversation->indexed > room.rules.search_level()) {
+    room.conversation->indexed = room.rules.search_level();
+    log.put_conversation();
+  }
   if (!room.rules.search)
     return;
   auto text = text_of(x);

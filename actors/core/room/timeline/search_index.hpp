@@ -18,6 +18,9 @@ std::vector<uint64_t> file_terms(wire::file_filter which);
 /// What a search looks at; empty if clients have a kind of their own for it.
 std::string searched_text(const wire::message& x);
 
+/// Returns the terms of a text as the index stores them.
+std::vector<uint64_t> numbers_of_terms(std::string_view text, bool prefixes);
+
 /// The terms of a message, or of an edit of it. Those of a long text begin in appends of their own,
 /// so this comes before all other rows of the message. A crash between leaves terms that find
 /// nothing, because each hit is compared with the text.

@@ -32,6 +32,14 @@ subject subject_of(const wire::message& x) {
 
 } // namespace
 
+void put_revised(const room_state& room, room_log& log, seq_t target, record::revised& x) {
+  size_t bytes = 0;
+  for (auto& one : x.annotations)
+    bytes += one.data.size() + one.picture_bytes;
+  x.metered = log.meter_beside(x.metered, bytes);
+  log.rows().put(keys::revised(room.id, target), x.empty() ? frame{} : record::encode(x));
+}
+
 bool subjects::know(std::span<const reactor_key> wanted) {
   std::vector<reactor_key> missing;
   std::vector<query> queries;
@@ -103,10 +111,7 @@ void subjects::add(seq_t seq, subject x) {
 
 void subjects::write(seq_t target) {
   auto& x = records_.at(target);
-  if (auto at = keys::revised(room_.id, target); x.now.empty())
-    log_.rows().erase(at);
-  else
-    log_.rows().put(at, record::encode(x.now));
+  put_revised(room_, log_, target, x.now);
   x.last_append = log_.last();
 }
 

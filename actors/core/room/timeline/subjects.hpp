@@ -99,6 +99,9 @@ private:
   std::map<reactor_key, cached<reactions>> reactions_;
 };
 
+/// Puts the row that says what has become of a message, and meters its annotations.
+void put_revised(const room_state& room, room_log& log, seq_t target, record::revised& x);
+
 constexpr bool is_reaction(wire::revision_kind x) noexcept {
   return x == wire::revision_kind::react || x == wire::revision_kind::unreact;
 }

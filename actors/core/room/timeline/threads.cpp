@@ -1,9 +1,11 @@
 #include "actors/core/room/timeline/threads.hpp"
 
+#include "actors/core/room/timeline/thread_mentions.hpp"
 #include "schema/client/mentions.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/rich.hpp"
+#include "schema/limits/watchers.hpp"
 
 namespace parley::core {
 
@@ -28,6 +30,7 @@ bool threads::know(seq_t root, std::set<user_id> users) {
   if (of == nullptr)
     return true; // To be refused.
   users.insert(of->by);
+  users.emplace(); // The list of followers.
   std::vector<user_id> missing;
   std::vector<query> queries;
   for (auto user : users)
@@ -89,6 +92,9 @@ void threads::add_reply(const origin& from, const wire::content& x) {
       now.read = room_.head + 1;
     put_follower(root, user, now);
   }
+  drop_thread_mentions(room_, log_, from.user, [root](auto& y) { return y.root == root; });
+  if (room_.keeps_apart(x))
+    move_thread_mentions(room_, log_, {root, room_.head + 1, from.user}, {}, users_mentioned_in(x));
 }
 
 void threads::index_reply(seq_t root) {
@@ -104,10 +110,25 @@ record::follower threads::follower(seq_t root, user_id user) const {
 }
 
 void threads::put_follower(seq_t root, user_id user, const record::follower& x) {
+  if (user)
+    list_follower(root, user, x.following);
   if (x == follower(root, user))
     return;
   log_.rows().put(keys::follower(room_.id, user, root), record::encode(x));
   followers_[{root, user}] = {x, log_.last(), room_.now.steady};
+}
+
+/// A follower of an earlier format is listed with the next reply that concerns that user.
+void threads::list_follower(seq_t root, user_id user, bool following) {
+  auto list = follower(root, {});
+  auto at = std::ranges::lower_bound(list.all, user);
+  auto is_listed = at != list.all.end() && *at == user;
+  if (is_listed && !following)
+    list.all.erase(at);
+  else if (!is_listed && following && list.all.size() < limits::notified_followers)
+    list.all.insert(at, user);
+  if (room_.rules.format >= record::format_with_channels)
+    put_follower(root, {}, list);
 }
 
 void threads::forget_some() {

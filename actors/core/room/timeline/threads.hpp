@@ -15,6 +15,7 @@ namespace parley::core {
 ///   P (root, seq)    a row for each reply
 ///   e (root)         their number and the last one
 ///   N (user, root)   whether the user follows the thread, and has read it how far
+///   N (nobody, root) the first limits::notified_followers followers
 ///
 /// A reply writes N rows only for those whom it makes followers, however many follow already.
 class threads {
@@ -45,6 +46,11 @@ public:
   record::follower follower(seq_t root, user_id user) const;
   void put_follower(seq_t root, user_id user, const record::follower& x);
 
+  /// The thread must be known.
+  const std::vector<user_id>& followers(seq_t root) const {
+    return followers_.at({root, {}}).all;
+  }
+
   /// Only between requests.
   void forget_some();
 
@@ -52,6 +58,8 @@ private:
   using follower_key = std::pair<seq_t, user_id>;
 
   std::set<user_id> concerned_by(const origin& from, const wire::content& x) const;
+
+  void list_follower(seq_t root, user_id user, bool following);
 
   room_state& room_;
   room_log& log_;

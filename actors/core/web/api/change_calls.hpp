@@ -13,4 +13,7 @@ void change_each(http_call& x);
 
 void change_profile(http_call& x);
 
+/// Creates the room of a key, adds the members, and changes the given settings that differ.
+void upsert_room(http_call& x);
+
 } // namespace parley::core

@@ -103,6 +103,11 @@ void read_messages(http_call& x) {
   });
 }
 
+void list_own_conversations(http_call& x) {
+  x.arguments().emplace("by_sort_time", true);
+  x.ask("conversations", x.arguments(), [&x](const wire::server_body& said) { x.reply(said); });
+}
+
 void list_all_accounts(http_call& x) {
   list_all(x, [](const json& row) { return in_hex(user_of(row["name"].get<std::string>())); });
 }

@@ -186,7 +186,10 @@ private:
   ordered field_of(const route& x, const std::string& name) {
     auto& request = x.takes.empty() ? schema_of(member_of("ClientFrame", x.member))
                                     : schemas_.at(std::string{x.takes});
-    return request.at("properties").at(name);
+    auto& owner = request.at("properties").contains(name) || x.then.empty()
+                    ? request
+                    : schema_of(member_of("ClientFrame", x.then));
+    return owner.at("properties").at(name);
   }
 
   static ordered parameter(const route_field& x, std::string_view place, ordered schema) {

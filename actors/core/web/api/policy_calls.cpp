@@ -10,6 +10,7 @@
 #include "schema/json/request.hpp"
 #include "schema/limits/http.hpp"
 #include "schema/limits/policy.hpp"
+#include "schema/room_presets.hpp"
 
 #include <memory>
 
@@ -68,12 +69,32 @@ void put_roster(http_call& x) {
   });
 }
 
+void put_settings(http_call& x) {
+  x.ask("settings", nlohmann::json::object(), [&x](const wire::server_body& now) {
+    auto wanted = wire::to_json(now).value;
+    wanted.update(x.arguments());
+    x.ask("put_settings", wanted, [&x](const wire::server_body& said) { x.reply(said); });
+  });
+}
+
+/// On the wire, false and an empty text look like an omitted field, so `without` names them.
+void put_room_type(http_call& x) {
+  auto& asked = x.arguments();
+  auto is_off = [](const nlohmann::json& y) {
+    return y == false || (y.is_string() && y.get_ref<const std::string&>().empty());
+  };
+  for (auto field : preset_fields)
+    if (auto at = asked.find(field); at != asked.end() && is_off(*at))
+      asked["without"].push_back(field);
+  ask_request(x);
+}
+
 void put_word_list(http_call& x) {
   read_word_list(x, std::make_shared<std::string>());
 }
 
 void get_word_list(http_call& x) {
-  x.ask("words", x.arguments(), [&x](const wire::server_body& said) {
+  x.ask(x.way().member, x.arguments(), [&x](const wire::server_body& said) {
     http_answer answer{200, {{"Content-Type", "text/plain; charset=utf-8"}}};
     answer.body = std::get<wire::listed_words>(said).lines;
     x.reply(std::move(answer));

@@ -1,6 +1,6 @@
 #pragma once
 
-// The routes of rosters, word lists and cases that are more than one request.
+// The routes of rosters, room types, word lists and cases that are more than a plain request.
 
 namespace parley::core {
 
@@ -15,5 +15,11 @@ void get_word_list(http_call& x);
 
 /// Reads on while pages are empty, because all of their cases are decided.
 void list_some_cases(http_call& x);
+
+/// Changes only the given settings, whereas the request replaces all of them.
+void put_settings(http_call& x);
+
+/// Lets false and an empty text override a preset.
+void put_room_type(http_call& x);
 
 } // namespace parley::core

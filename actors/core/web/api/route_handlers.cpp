@@ -128,7 +128,7 @@ void close_account(http_call& x) {
   x.ask("close_account", x.arguments(), [&x](const wire::server_body&) {
     x.reply(202, {{"remains",
                    {"a hash of the name", "what other people wrote", "evidence in reports",
-                    "the audit log", "the log of reads", "older backups"}}});
+                    "the audit trail", "the audit log", "the log of reads", "older backups"}}});
   });
 }
 

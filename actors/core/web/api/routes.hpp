@@ -33,6 +33,7 @@ struct route {
   std::string_view name;        ///< Generated clients call it so. DO NOT CHANGE.
   std::string_view does;        ///< For people.
   std::string_view member = {}; ///< The request that it makes, as schema/json/ calls it.
+  std::string_view then = {};   ///< A further one, which has the fields that `member` lacks.
   std::string_view last = {};   ///< The field of the path's last parameter, if its name differs.
   std::string_view takes = {};  ///< The type with the fields below, if it is not that request.
   std::string_view query = {};  ///< Parameters, with a ? behind those that may be missing.
@@ -55,7 +56,7 @@ struct route {
   bool takes_idempotency_key() const noexcept {
     return member == "send" || member == "revise" || (member == "create_room" && !may_exist)
            || member == "broadcast" || member == "grow" || member == "schedule"
-           || member == "delete_conversation";
+           || member == "delete_conversation" || member == "erase_conversation";
   }
 };
 

@@ -19,7 +19,19 @@ spec:
     - {name: metrics, port: 7712}
     {{- end }}
 {{- with .Values.ingress }}
-{{- if .enabled }}
+{{- if $.Values.gateways }}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: {{ $name }}
+spec:
+  parentRefs: {{ toJson $.Values.gateways }}
+  hostnames: [{{ quote .host }}]
+  rules:
+    - backendRefs: [{name: {{ $name }}, port: 7710}]
+      timeouts: {request: 0s}  # Connections and uploads last.
+{{- else if .enabled }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress

@@ -1,5 +1,6 @@
 #include "tests/actors/core/inbox/inbox_on_disk.hpp"
 
+#include "actors/core/jobs/orders.hpp"
 #include "schema/limits/delivery.hpp"
 #include "tests/support/read_row.hpp"
 
@@ -170,7 +171,7 @@ BOOST_FIXTURE_TEST_CASE(a_count_can_leave_out_orders_about_others, erased_inbox)
     all[i].conversation = room(i + 1);
     put(keys::outbox(all[i].conversation, 1), record::encode(all[i]));
   }
-  begin();
+  begin_keeper();
   auto count = [this](count_erasures x) { return std::get<int64_t>(execute(x).value); };
   BOOST_TEST(count({}) == 4);
   BOOST_TEST(count({.conversation = room(1)}) == 1);
@@ -183,7 +184,7 @@ BOOST_FIXTURE_TEST_CASE(cases_are_read_in_pages_and_the_oldest_are_listed, erase
     x.opened = i == 7 ? 1 : static_cast<time_us>(2 * many - i);
     put(keys::report_case(room(i), 1), record::encode(x));
   }
-  begin();
+  begin_keeper();
   auto& cases = execute(list_cases{false, 2});
   BOOST_TEST(largest_read <= limits::conversations_at_once);
   BOOST_TEST(std::get<fact::list>(cases.value).count == many);
@@ -200,7 +201,7 @@ BOOST_FIXTURE_TEST_CASE(orders_to_erase_are_counted_in_pages, erased_inbox) {
     x.erases = i % 4 == 3;
     put(keys::outbox(x.conversation, x.version), record::encode(x));
   }
-  begin();
+  begin_keeper();
   auto count = std::get<int64_t>(execute(count_erasures{}).value);
   BOOST_TEST(count == static_cast<int64_t>(many / 2 + 1));
   BOOST_TEST(largest_read <= limits::conversations_at_once);
@@ -211,7 +212,7 @@ BOOST_FIXTURE_TEST_CASE(a_purge_waits_for_the_names_of_cases_and_not_of_messages
     record::outbox x{room(1), seq, wire::conversation_kind::room, {}, ada, {{seq, {}, true}}};
     put(keys::outbox(x.conversation, x.version), record::encode(x));
   }
-  begin();
+  begin_keeper();
   BOOST_TEST(std::get<int64_t>(execute(count_erasures{}).value) == 1);
 }
 

@@ -337,6 +337,27 @@ BOOST_AUTO_TEST_CASE(a_message_that_the_user_hid_is_no_preview) {
   BOOST_TEST(std::holds_alternative<wire::tombstone>(std::get<wire::message>(last->body).body));
 }
 
+BOOST_AUTO_TEST_CASE(the_first_list_has_the_preview_behind_any_number_of_other_records) {
+  std::map<uint64_t, seq_t> last_messages;
+  for (size_t others :
+       {size_t{340}, size_t{341}, size_t{342}, size_t{1000}, limits::records_scanned + 1000}) {
+    add_room(others);
+    write(keys::conversation(room_of(others)), record::encode(record::conversation{}));
+    store(others);
+    last_messages[others] = store(others).seq;
+    for (size_t i = 0; i < others; ++i)
+      store(others, false);
+  }
+  begin();
+  auto found = quiet_page({.after = {}, .which = list::shown, .previews = true});
+  BOOST_TEST(found.conversations.size() == last_messages.size());
+  for (auto& x : found.conversations) {
+    auto preview = wire::decode_server(x.preview);
+    BOOST_REQUIRE(preview.has_value());
+    BOOST_TEST(std::get<wire::message>(preview->body).seq == last_messages[index_of(x.id)]);
+  }
+}
+
 BOOST_AUTO_TEST_CASE(a_new_title_is_told_when_the_unread_count_is_known) {
   add_room(1);
   wake();

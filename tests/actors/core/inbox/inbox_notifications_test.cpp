@@ -18,6 +18,7 @@ struct fixture : inbox_on_disk {
   std::map<uint64_t, frame> answers;
   std::vector<outbox_confirmed> confirmed;
   record::mailbox box;
+  bool keeps_notices = true;
 
   fixture() {
     record::account account{"ada", record::role::person, {}, {}, 1};
@@ -34,7 +35,7 @@ struct fixture : inbox_on_disk {
   void set_box(bool keeps = true) {
     put(keys::mailbox(ada, room), record::encode(box));
     begin();
-    inbox->keep_notices(keeps);
+    inbox->keep_notices(keeps_notices = keeps);
   }
 
   void carry(actions&& out) override {
@@ -57,7 +58,10 @@ struct fixture : inbox_on_disk {
     auto bytes = wire::encode(wire::client_frame{++numbers, body});
     requests burst{who, {}};
     burst.items.push_back({numbers, wire::decode_client(bytes)->body, bytes});
+    begin_keeper();
+    keeper->keep_notices(keeps_notices);
     step(inbox_event{std::move(burst)});
+    keeper.reset();
     BOOST_REQUIRE(answers.contains(numbers));
     return wire::decode_server(answers[numbers])->body;
   }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/keeper/keeper.hpp"
 #include "persistence/memory_store.hpp"
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
@@ -24,6 +25,7 @@ struct inbox_on_disk {
   login_rules logins;
   settings_ptr settings;
   std::unique_ptr<core::inbox> inbox;
+  std::unique_ptr<core::keeper> keeper;
   uint64_t lives = 0;
   uint64_t epoch = 1;
   uint64_t numbers = 0; ///< Of requests.
@@ -46,6 +48,7 @@ struct inbox_on_disk {
   }
 
   void begin() {
+    keeper.reset();
     inbox = std::make_unique<core::inbox>(ada, writer_id{++lives}, epoch);
     inbox->allow_files(rules);
     inbox->rule_logins(logins);
@@ -55,11 +58,23 @@ struct inbox_on_disk {
     carry(std::move(out));
   }
 
+  /// Until the next begin(), events go to the keeper of Ada's shard.
+  void begin_keeper() {
+    auto id = same_bits<keeper_id>(nobody_in(shard_of(ada)));
+    keeper = std::make_unique<core::keeper>(id, writer_id{++lives}, epoch);
+    actions out;
+    keeper->start(now, out);
+    carry(std::move(out));
+  }
+
   template <class Event>
   void step(Event&& x) {
     actions out;
-    inbox->step(std::forward<Event>(x), now, out);
-    inbox->check_invariants();
+    auto give = [&](auto& to) {
+      to.step(std::forward<Event>(x), now, out);
+      to.check_invariants();
+    };
+    keeper ? give(*keeper) : give(*inbox);
     carry(std::move(out));
   }
 

@@ -41,6 +41,7 @@ struct town {
   std::map<session_id, strings> pushed;
   std::map<session_id, std::map<uint64_t, frame>> answers;
   std::map<session_id, origin_ptr> sessions;
+  core::token_keys signing;
   uint64_t epoch = 1;
   uint64_t writers = 0;
   uint64_t numbers = 0;
@@ -96,6 +97,7 @@ struct town {
       auto fresh = std::make_unique<core::inbox>(x.to, writer_id{++writers}, epoch);
       auto& inbox = *(inboxes[x.to] = std::move(fresh));
       actions out;
+      inbox.sign_with(signing);
       inbox.start(now, out);
       carry(x.to, std::move(out));
       for (auto& note : known.of(x.to))

@@ -89,6 +89,7 @@ std::vector<node_mail> one_of_each() {
     room_mail{room, resting_rooms{resting_rooms::verb::listen, ada, 14, 5, {{room, 1}}}},
     inbox_mail{ada, rest_decided{room, 5, true}},
     inbox_mail{ada, notes_found{5, {room}, {room}}},
+    inbox_mail{ada, profile_change{bob}},
   };
 }
 

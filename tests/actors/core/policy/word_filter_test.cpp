@@ -47,6 +47,37 @@ BOOST_AUTO_TEST_CASE(look_alikes_hide_no_word) {
   BOOST_TEST(masked_by("дурак", "ДУРАК, дураки") == "*****, дураки");
 }
 
+BOOST_AUTO_TEST_CASE(an_entry_with_accents_matches_only_those_accents) {
+  BOOST_TEST(masked_by("chó", "cho chờ chợ CHÓ ch0\u0301") == "cho chờ chợ *** ****");
+  BOOST_TEST(masked_by("jätkä", "jatka jätka jatkä jätkä") == "jatka jätka jatkä *****");
+  BOOST_TEST(masked_by("đĩ", "dĩ đi Đĩ") == "dĩ đi **");
+  BOOST_TEST(masked_by("chợ", "cho\u0323\u031b cho\u031b\u0323") == "***** *****");
+  BOOST_TEST(masked_by("con chó", "con cho, Con  chó") == "con cho, ***  ***");
+  BOOST_TEST(masked_by("itö", "İTÖ") == "***");
+  BOOST_TEST(masked_by("chó\ncho", "cho chợ") == "*** ***");
+}
+
+BOOST_AUTO_TEST_CASE(an_exemption_frees_its_exact_spelling) {
+  BOOST_TEST(masked_by("sik\n!sık", "sık sik SIK s1k") == "sık *** *** ***");
+  BOOST_TEST(masked_by("\ufeff!Peter\npeter", "PETER péter") == "PETER *****");
+  BOOST_TEST(masked_by("cop\n!\u0441\u043e\u0440", "\u0441\u043e\u0440 cop")
+             == "\u0441\u043e\u0440 ***");
+  BOOST_TEST(masked_by("dick\n!moby dick\n!dick van dyke", "Moby Dick, dick, Dick van Dyke")
+             == "Moby Dick, ****, Dick van Dyke");
+  BOOST_TEST(masked_by("!moby dick", "moby dick") == "moby dick");
+}
+
+BOOST_AUTO_TEST_CASE(an_exemption_applies_only_to_its_own_list) {
+  word_filter tenant;
+  tenant.add("darn\n!darn", wire::word_action::refuse);
+  tenant.add("darn", wire::word_action::mask);
+  word_filter app;
+  app.add("heck", wire::word_action::mask);
+  tenant.add("!heck", wire::word_action::mask);
+  auto judged = judge_text("darn heck", {}, {&app, &tenant});
+  BOOST_TEST((!judged.refused && judged.text == "**** ****"));
+}
+
 BOOST_AUTO_TEST_CASE(a_number_spells_no_word_and_a_word_no_number) {
   BOOST_TEST(masked_by("ass", "room 455") == "room 455");
   BOOST_TEST(masked_by("455", "ass 455 4555") == "ass *** 4555");

@@ -68,6 +68,21 @@ BOOST_AUTO_TEST_CASE(references_are_read_once) {
     == "&lt; üÿ—😀’ &no; A&B \ufffd");
 }
 
+BOOST_AUTO_TEST_CASE(all_named_characters_of_html_are_decoded) {
+  BOOST_TEST(title_of("<title>&Nu;&epsilon;&alpha; &Lstrok;&oacute;d&zacute;</title>")
+             == "Νεα Łódź");
+  BOOST_TEST(title_of("<title>&AElig;&zwnj;&frac12;</title>") == "Æ\u200c½");
+  BOOST_TEST(title_of("<title>&CounterClockwiseContourIntegral;&Afr;</title>") == "∳𝔄");
+  BOOST_TEST(title_of("<title>&fjlig;&NotEqualTilde;</title>") == "fj\u2242\u0338");
+  BOOST_TEST(title_of("<title>&zz; &ALPHA; &; &</title>") == "&zz; &ALPHA; &; &");
+}
+
+BOOST_AUTO_TEST_CASE(an_old_name_needs_no_semicolon_unless_it_is_a_parameter) {
+  BOOST_TEST(title_of("<title>&copy 2020 &alpha &amp</title>") == "© 2020 &alpha &");
+  BOOST_TEST(core::read_page_head("<meta name=og:image content='/a?b&copy=1&region'>", "").picture
+             == "/a?b&copy=1&region");
+}
+
 BOOST_AUTO_TEST_CASE(a_text_is_one_line_without_controls) {
   BOOST_TEST(title_of("<title>\n a\r\n\tb\x1b&nbsp;c&#x202e;d&#10;</title>") == "a b cd");
 }

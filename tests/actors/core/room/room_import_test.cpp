@@ -85,6 +85,7 @@ BOOST_FIXTURE_TEST_CASE(requests_and_orders_to_erase_wait_for_the_last_batch, im
   BOOST_TEST(confirmed.empty());
   send(batch(3, {by("ada", "two")}));
   send(last(4, {{"bob"}}));
+  finish_jobs();
   BOOST_TEST(confirmed.size() == 1u);
   for (seq_t seq : {2, 3})
     BOOST_TEST(std::holds_alternative<wire::tombstone>(shown("bob", seq).body));

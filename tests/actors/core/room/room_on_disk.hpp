@@ -5,6 +5,7 @@
 #include "persistence/query.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/jobs.hpp"
 #include "schema/rows/effect_codec.hpp"
 #include "tests/support/callers.hpp"
 #include "tests/support/codes.hpp"
@@ -131,6 +132,21 @@ struct room_on_disk {
         foreign_rows.push_back(std::move(found));
       else
         step(std::move(found));
+    }
+  }
+
+  /// Lets a deletion run to its end, as if the relay had delivered each order.
+  void finish_jobs() {
+    for (int round = 0; round < 10; ++round) {
+      effect delivered;
+      (void)disk.scan(keys::outbox(id), [&delivered](std::string_view at, auto) {
+        delivered.erase(key::from(at));
+        return true;
+      });
+      BOOST_REQUIRE(delivered.empty() || disk.write({&delivered, 1}).ok());
+      std::chrono::microseconds pause = limits::job_longest_pause;
+      now = {now.wall + pause.count(), now.steady + pause};
+      room->failed() ? wake() : step(room_event{tick{}});
     }
   }
 

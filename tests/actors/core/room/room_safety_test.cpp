@@ -250,11 +250,12 @@ BOOST_AUTO_TEST_CASE(asking_to_join_ends_an_invitation_that_has_run_out) {
 }
 
 BOOST_AUTO_TEST_CASE(deleting_a_dissolved_room_ends_its_invitations) {
+  rules.format = record::format_version;
   rules.keep.dissolved = 1;
   invite_sue();
   does("olga", wire::change_room{id, room_change::dissolve});
-  for (int i = 0; i < 20; ++i, pass(1h))
-    step(room_event{tick{}});
+  pass(1h);
+  finish_jobs();
   BOOST_REQUIRE(!read_row(disk, keys::member(id, user_of("mia"))));
   BOOST_TEST(has_ended_invitation());
 }
@@ -262,9 +263,9 @@ BOOST_AUTO_TEST_CASE(deleting_a_dissolved_room_ends_its_invitations) {
 BOOST_AUTO_TEST_CASE(a_dissolved_room_is_deleted_when_the_operator_says) {
   auto wait = [this](std::chrono::seconds time) {
     pass(time);
-    for (int i = 0; i < 20; ++i, pass(limits::retention_every))
-      step(room_event{tick{}});
+    finish_jobs();
   };
+  rules.format = record::format_version;
   rules.keep.dissolved = 86'400;
   write("mia", "last words");
   does("olga", wire::change_room{id, room_change::dissolve});
@@ -273,8 +274,7 @@ BOOST_AUTO_TEST_CASE(a_dissolved_room_is_deleted_when_the_operator_says) {
   wait(1h);
   BOOST_TEST(tries("mia", wire::read_history{id, 1}) == ec::unknown_conversation);
   BOOST_TEST(!read_row(disk, keys::member(id, user_of("mia"))));
-  auto dropped = record::decode<record::counter>(read_row(disk, keys::reclaimed(id)).value());
-  BOOST_TEST(dropped->value == 4u); // Compactions drop all messages before this one.
+  BOOST_TEST(!read_row(disk, keys::message(id, 2)));
 }
 
 BOOST_AUTO_TEST_CASE(words_that_came_with_the_end_of_a_room_are_not_in_the_row_that_stays) {

@@ -403,11 +403,13 @@ BOOST_AUTO_TEST_CASE(an_entry_goes_when_it_is_old_and_not_the_newest_and_its_mes
 }
 
 BOOST_AUTO_TEST_CASE(the_key_log_goes_with_a_dissolved_room) {
+  rules.format = record::format_version;
   rules.keep.dissolved = 1;
   say("ada", wire::change_room{id, wire::room_change::dissolve});
   BOOST_TEST(commit("bob", "too late") == ec::dissolved);
   pass(1h);
   wake();
+  finish_jobs();
   BOOST_TEST(rows_in(keys::key_log(id, 0, UINT64_MAX)).empty());
 }
 

@@ -5,6 +5,7 @@
 #include "schema/identity.hpp"
 #include "schema/limits/growing.hpp"
 #include "schema/limits/requests.hpp"
+#include "tests/actors/core/session/session_notes.hpp"
 #include "tests/support/callers.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -19,112 +20,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A connection and a node that do as they are told, and write it down.
-struct session_notes final : core::session_host {
-  time clock = 1h;
-  std::string written;
-  size_t left_unread = 0;
-  bool reads = true;
-  bool closed = false;
-  ec closed_for = ec::none;
-  bool logins_full = false;
-  bool is_http = false;
-  bool is_led = true;
-  actions out;
-
-  time now() const override {
-    return clock;
-  }
-
-  void write(std::string_view bytes) override {
-    written += bytes;
-  }
-
-  void flush() override {
-    // All is written at once.
-  }
-
-  size_t unread() const override {
-    return left_unread;
-  }
-
-  void read(bool yes) override {
-    reads = yes;
-  }
-
-  void close(ec) override {
-    closed = true;
-  }
-
-  bool asks_who_is_silent() const override {
-    return false;
-  }
-
-  void close_soon(ec why) override {
-    closed = true;
-    closed_for = why;
-  }
-
-  void carry(actions&& what) override {
-    for (auto& x : what.rooms)
-      out.rooms.push_back(std::move(x));
-    for (auto& x : what.inboxes)
-      out.inboxes.push_back(std::move(x));
-  }
-
-  bool speaks_http() const override {
-    return is_http;
-  }
-
-  bool has_leader(shard_id) const override {
-    return is_led;
-  }
-
-  bool enter_logins(shard_id) override {
-    return !logins_full;
-  }
-
-  void leave_logins(shard_id) override {
-    // Nobody waits.
-  }
-
-  uint64_t client_addresses_changed() const override {
-    return 0;
-  }
-
-  std::vector<std::string> other_client_addresses(user_id) const override {
-    return {"192.0.2.2:7878"};
-  }
-
-  std::string home_of(user_id) const override {
-    return {};
-  }
-
-  void audit(const core::login_attempts::line&) override {
-    // Nobody reads it.
-  }
-
-  bool traces() const override {
-    return false;
-  }
-
-  void trace_request(const request&) override {
-    // As above.
-  }
-
-  void trace_answer(uint64_t, ec) override {
-    // As above.
-  }
-
-  void say_closed(ec) override {
-    // As above.
-  }
-};
-
 struct session_machine_fixture {
   core::session_commons node;
   core::address_limits addresses;
-  session_notes host;
+  testing::session_notes host;
   core::session session{node, host, {7}, addresses.come("192.0.2.7", 1h)};
 
   void say(uint64_t number, wire::client_body body) {
@@ -191,7 +90,7 @@ struct session_machine_fixture {
 
 /// A backend whose key the inbox has confirmed at `confirmed`.
 struct verified_key_fixture : session_machine_fixture {
-  const session_notes::time confirmed = host.clock;
+  const testing::session_notes::time confirmed = host.clock;
   uint64_t last = 1;
 
   verified_key_fixture() {
@@ -202,7 +101,7 @@ struct verified_key_fixture : session_machine_fixture {
     confirm(record::role::service);
   }
 
-  void ask_at(session_notes::time age) {
+  void ask_at(testing::session_notes::time age) {
     heard();
     host.out = {};
     host.clock = confirmed + age;

@@ -71,10 +71,10 @@ BOOST_AUTO_TEST_CASE(an_outsider_forgets_a_conversation_only_after_its_last_chan
     actions out;
     relay.step(std::move(what), now, out);
     return std::ranges::count_if(
-      out.inboxes, [](const auto& x) { return std::holds_alternative<tenant_news>(x.what); });
+      out.inboxes, [](const auto& x) { return std::holds_alternative<job_news>(x.what); });
   };
   record::outbox order{room, 2, wire::conversation_kind::room, {}};
-  order.order = {record::tenant_order::verb::forget_conversation, "north"};
+  order.order = {record::job_order::verb::forget_conversation, "north"};
   order.ordered = {guest};
   orders_after(outbox_added{{room, 1, order.kind, {{guest, "tea", 1, 2, 0, {}}}}, {}, 0});
   BOOST_TEST(orders_after(outbox_added{order, {}, 0}) == 0);

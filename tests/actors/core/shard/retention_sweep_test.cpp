@@ -26,7 +26,7 @@ struct fixture {
   moment now{1'700'000'000 * second, std::chrono::hours{5}};
   core::retention_sweep sweep{shard};
   core::retention_rules general;
-  bool upgrading = false;
+  uint16_t format = record::format_with_safety;
 
   fixture() {
     sweep.lead(now);
@@ -85,7 +85,7 @@ struct fixture {
           rows found{x.token, ec::none, {}};
           for (auto& query : x.queries)
             BOOST_REQUIRE(run_query(disk, query, found.results.emplace_back()).ok());
-          for (auto id : sweep.answered(found, general, upgrading, now, out))
+          for (auto id : sweep.answered(found, general, format, now, out))
             result.push_back(id.low);
         }
       }
@@ -106,9 +106,9 @@ BOOST_AUTO_TEST_CASE(rooms_of_format_9_are_woken_when_all_nodes_are_upgraded) {
   old.noted = false;
   add(1, old, 1);
   add(2, made(10), 1);
-  upgrading = true;
+  format = record::format_released;
   BOOST_TEST(woken().empty());
-  upgrading = false;
+  format = record::format_with_safety;
   BOOST_TEST(woken() == ids{1});
 }
 
@@ -239,7 +239,7 @@ BOOST_AUTO_TEST_CASE(an_answer_that_is_late_counts_no_more) {
   BOOST_REQUIRE(run_query(disk, out.loads[0].queries[0], found.results[0]).ok());
   sweep.rest();
   sweep.lead(now);
-  BOOST_TEST(sweep.answered(found, general, upgrading, now, out).empty());
+  BOOST_TEST(sweep.answered(found, general, format, now, out).empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

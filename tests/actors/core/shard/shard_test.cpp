@@ -31,6 +31,7 @@ struct shard_host {
   using handle = std::shared_ptr<resident>;
   using room = handle;
   using inbox = handle;
+  using keeper = handle;
   using relay = handle;
 
   moment time{1'700'000'000'000'000, 1h};
@@ -51,6 +52,10 @@ struct shard_host {
   }
 
   handle wake(user_id, life as) {
+    return begin("inbox", as);
+  }
+
+  handle wake(keeper_id, life as) {
     return begin("inbox", as);
   }
 
@@ -143,7 +148,7 @@ BOOST_AUTO_TEST_CASE(a_room_that_ends_with_a_timer_is_woken_at_its_time) {
     shard.step(tick{});
     for (auto& x : std::exchange(host.out.loads, {}))
       if (core::timer_watch::asked(x.token))
-        shard.take(rows{x.token, ec::none, {due, {}}}, {}, false);
+        shard.take(rows{x.token, ec::none, {due, {}}}, {}, record::format_with_safety);
   };
   shard.follow(here, 3);
   look(0s, {});

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/core/inbox/inbox.hpp"
+#include "actors/core/keeper/keeper.hpp"
 #include "actors/core/room/room.hpp"
 #include "actors/core/webhooks/dispatcher.hpp"
 #include "persistence/memory_store.hpp"
@@ -37,6 +38,7 @@ struct webhook_world {
     settings_ptr settings;
     std::map<conversation_id, core::room> rooms;
     std::map<user_id, core::inbox> inboxes;
+    std::map<keeper_id, core::keeper> keepers;
     std::deque<job> disk, residents, events, receiver;
   };
 
@@ -101,6 +103,9 @@ struct webhook_world {
   /// It is woken if it sleeps.
   template <class Id, class Event>
   void give(Id id, Event x) {
+    if constexpr (std::is_same_v<Id, user_id>)
+      if (id == nobody_in(shard_of(id)))
+        return give(same_bits<keeper_id>(id), std::move(x));
     live->residents.emplace_back([this, id, x] {
       auto [at, fresh] = all_of(id).try_emplace(id, id, writer_id{++numbers}, 1);
       actions out;
@@ -121,6 +126,10 @@ struct webhook_world {
 
   std::map<user_id, core::inbox>& all_of(user_id) const {
     return live->inboxes;
+  }
+
+  std::map<keeper_id, core::keeper>& all_of(keeper_id) const {
+    return live->keepers;
   }
 
   void carry(actions&& out, const std::function<void(committed)>& written,

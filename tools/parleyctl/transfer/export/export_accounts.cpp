@@ -65,7 +65,8 @@ void export_accounts::list(node_session& node) {
       auto marked = id_or_name(x.id, x.name);
       auto locked = x.locked_until != 0 ? x.locked_by_app : x.locked; // Older nodes say only that.
       by_name_.emplace(x.name, account{marked, x.service, locked, x.locked_until, x.confined,
-                                       std::string{x.directory}, std::string{x.rights}});
+                                       std::string{x.directory}, std::string{x.rights},
+                                       x.deactivated, x.moderator});
       if (x.service)
         services_.emplace_back(x.name);
     }
@@ -78,11 +79,15 @@ void export_accounts::read_people(node_session& node, const std::vector<std::str
     auto& known = by_name_.find(names[i])->second;
     export_line line{{"type", "user"}, {"user", known.marked}};
     put_text(line, "display_name", profile.shown.display_name);
-    if (!avatar_file(profile.shown.avatar)) // The other deployment lacks that file.
+    if (!avatar_file(profile.shown.avatar)) { // The other deployment lacks that file.
       put_text(line, "avatar", profile.shown.avatar);
+      put_flag(line, "avatar_trusted", profile.avatar_trusted);
+    }
     put_flag(line, "locked", known.locked);
     put_time(line, "locked_until", known.locked_until);
+    put_flag(line, "deactivated", known.deactivated);
     put_flag(line, "confined", known.confined);
+    put_flag(line, "moderator", known.moderator);
     put_text(line, "directory", known.directory);
     put_text(line, "rights", known.rights);
     put_data(line, profile.data);

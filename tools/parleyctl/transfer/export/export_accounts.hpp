@@ -49,6 +49,8 @@ private:
     bool confined = false;
     std::string directory{};
     std::string rights{};
+    bool deactivated = false;
+    bool moderator = false;
     std::string display_name{};
     std::string line{}; ///< Empty for services, and if the account was closed meanwhile.
     std::vector<std::string> blocked{};

@@ -16,6 +16,7 @@ export_line line_of(const wire::room_type& x) {
   put_flag(result, "hide_member_events", x.hide_member_events);
   put_flag(result, "threads_apart", x.threads_apart);
   put_flag(result, "push_every_message", x.push_every_message);
+  put_text(result, "watcher_role", x.watcher_role);
   return result;
 }
 
@@ -25,6 +26,15 @@ export_line line_of(const wire::rights_profile& x) {
     result["allow"] = x.allow;
   if (!x.deny.empty())
     result["deny"] = x.deny;
+  return result;
+}
+
+/// Releases before 0.6.0 accepted these separators and read them as spaces. An import refuses them.
+std::string without_columns(std::string_view lines) {
+  std::string result{lines};
+  for (auto separator : wire::column_separators)
+    for (size_t at = 0; (at = result.find(separator, at)) != std::string::npos;)
+      result.replace(at, separator.size(), " ");
   return result;
 }
 
@@ -38,7 +48,7 @@ bool add_word_lists(node_session& node, std::string_view type, std::string& out)
       return false;
     export_line line{{"type", "words"}, {"action", word_action_names[i]}};
     put_text(line, "room_type", type);
-    line["lines"] = list->lines;
+    line["lines"] = without_columns(list->lines);
     out += list->lines.empty() ? "" : text_of_line(line);
   }
   return true;
@@ -58,6 +68,22 @@ void add_rights(node_session& node, wire::rights all, exported_policy& out) {
     }
 }
 
+/// Returns a line for the summary if the app has settings, which belong into its setup file.
+std::string app_settings_left_out(node_session& node) try {
+  auto x = node.ask<wire::app_settings>(wire::ask_settings{});
+  auto has_any = x.registration != wire::registration::open || !x.directory.empty()
+                 || !x.room_type.empty() || x.presence != wire::visibility::contacts || x.search;
+  for (uint8_t i = 0; i < wire::word_actions && !has_any; ++i)
+    has_any = !node.ask<wire::listed_words>(wire::ask_app_words{static_cast<wire::word_action>(i)})
+                 .lines.empty();
+  return has_any ? "left out the app's settings and word lists; apply them with a setup file\n"
+                 : "";
+} catch (const refused& why) {
+  if (why.code != ec::unsupported)
+    throw;
+  return {};
+}
+
 /// Returns a line for the summary of an export outside of all tenants.
 std::string other_tenants(node_session& node) {
   auto page = node.ask_if_allowed<wire::tenants_page>(wire::list_tenants{{{}, 1}});
@@ -71,11 +97,13 @@ std::string other_tenants(node_session& node) {
 
 exported_policy export_policy(node_session& node, tenancy where) try {
   exported_policy result;
-  if (auto all = node.ask_if_allowed<wire::rights>(wire::ask_rights{}))
+  if (auto all = node.ask_if_allowed<wire::rights>(wire::ask_rights{})) {
     add_rights(node, *all, result);
-  else
+    result.left_out += app_settings_left_out(node);
+  } else {
     result.left_out += std::string{"left out any room types and profiles of rights, which need "}
                        + (where.is_bound ? "an unbound key with " : "") + "the scope configure\n";
+  }
   if (!where.in_tenant)
     result.left_out += other_tenants(node);
   else if (!add_word_lists(node, {}, result.lines))

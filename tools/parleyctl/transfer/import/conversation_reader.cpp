@@ -229,6 +229,7 @@ wire::member_state conversation_reader::read_member(wire::fields& in) {
   read_stays(in, result);
   result.unread_from = read_unread_from(in);
   result.hidden = read_hidden(in);
+  result.unlisted = in.get<bool>("unlisted");
   if (!is_direct_) {
     result.role = in.get<wire::room_role>("role");
     result.app_role = get_rights_name(in, "app_role");
@@ -238,7 +239,6 @@ wire::member_state conversation_reader::read_member(wire::fields& in) {
     result.senior = in.get<bool>("senior");
     result.newcomer_since = get_time(in, "newcomer_since");
   } else {
-    result.unlisted = in.get<bool>("unlisted");
     result.disappearing = read_disappearing(in);
   }
   in.end();

@@ -16,9 +16,12 @@ namespace parley::ctl::transfer {
 
 namespace {
 
-/// Nobody can act for a locked account, so such a lock comes after the user's files and blocks.
+/// Nobody can act for a locked or deactivated account, so such a lock comes after the user's files
+/// and blocks.
 bool is_locked_last(const planned_user& x) {
-  return x.fields && (x.fields->locked == true || x.fields->locked_until != 0) && x.acts();
+  return x.fields
+         && (x.fields->locked == true || x.fields->locked_until != 0 || x.fields->deactivated)
+         && x.acts();
 }
 
 wire::put_user request_for(std::string_view marked, const user_line& x, bool locks) {
@@ -29,15 +32,18 @@ wire::put_user request_for(std::string_view marked, const user_line& x, bool loc
   else
     result.name = marked;
   result.shown = {view(x.display_name), view(x.avatar)};
+  result.avatar_from_user = !x.avatar_trusted;
   result.locked = locks && x.locked == true;
   result.locked_until = locks ? x.locked_until : 0;
   result.confined = x.confined == true;
+  result.moderator = x.moderator == true;
   result.directory = view(x.directory);
   result.rights = view(x.rights);
   result.data = x.data;
   result.changes = {x.display_name.has_value(),    x.avatar.has_value(),
                     locks && x.locked.has_value(), x.confined.has_value(),
-                    x.directory.has_value(),       x.rights.has_value()};
+                    x.directory.has_value(),       x.rights.has_value(),
+                    x.moderator.has_value()};
   return result;
 }
 
@@ -54,8 +60,11 @@ void put_users(session_pool& pool, const import_plan& plan, bool is_end) {
   auto put = [&](node_session& node, size_t i) {
     auto& [marked, user] = *all[i];
     try {
-      auto request = request_for(marked, *user.fields, is_end || !is_locked_last(user));
-      may_have_quota = node.ask<wire::app_user>(request).max_users != 0;
+      auto locks = is_end || !is_locked_last(user);
+      auto made = node.ask<wire::app_user>(request_for(marked, *user.fields, locks));
+      may_have_quota = made.max_users != 0;
+      if (locks && user.fields->deactivated)
+        node.ask<wire::app_user>(wire::deactivate_user{made.name});
     } catch (const refused& why) {
       if (why.code != ec::name_taken) // A closed account stays closed.
         throw failure_at(user.defined_at, std::string{"the node refuses the user: "} + why.what());

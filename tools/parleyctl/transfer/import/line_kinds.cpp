@@ -285,12 +285,15 @@ user_line read_user_line(wire::fields& in) {
   user_line result;
   result.display_name = text("display_name", limits::display_name_bytes);
   result.avatar = text("avatar", limits::avatar_bytes);
+  result.avatar_trusted = truth("avatar_trusted") == true;
   result.directory = text("directory", limits::directory_bytes);
   if (in.has("rights"))
     result.rights = get_rights_name(in, "rights");
   result.locked = truth("locked");
   result.locked_until = get_end(in, "locked_until");
+  result.deactivated = truth("deactivated") == true;
   result.confined = truth("confined");
+  result.moderator = truth("moderator");
   result.data = get_data(in, limits::data_bytes);
   if (!is_readable_name(result.display_name.value_or("")))
     throw wire::bad_json{"a display name must not be blank or contain text direction marks"};

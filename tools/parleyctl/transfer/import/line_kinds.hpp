@@ -20,6 +20,9 @@ struct user_line {
   std::optional<std::string> rights;
   std::optional<bool> locked;
   std::optional<bool> confined;
+  std::optional<bool> moderator;
+  bool avatar_trusted = false;
+  bool deactivated = false; ///< An import never reactivates a user.
   std::string data;
   time_us locked_until = 0; ///< The end of an operator's lock.
 };

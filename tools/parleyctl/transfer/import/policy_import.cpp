@@ -16,8 +16,8 @@ bool means_the_same(const wire::room_type& x, const wire::room_type& known) {
            && set_named(permissions, role.can) == set_named(permissions, other->can);
   };
   return x.hide_member_events == known.hide_member_events && x.threads_apart == known.threads_apart
-         && x.push_every_message == known.push_every_message && x.roles.size() == known.roles.size()
-         && std::ranges::all_of(x.roles, is_known);
+         && x.push_every_message == known.push_every_message && x.watcher_role == known.watcher_role
+         && x.roles.size() == known.roles.size() && std::ranges::all_of(x.roles, is_known);
 }
 
 bool means_the_same(const wire::rights_profile& x, const wire::rights_profile& known) {

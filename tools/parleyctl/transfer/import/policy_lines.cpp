@@ -37,6 +37,7 @@ wire::room_type read_room_type(wire::fields& in) {
   result.hide_member_events = in.get<bool>("hide_member_events");
   result.threads_apart = in.get<bool>("threads_apart");
   result.push_every_message = in.get<bool>("push_every_message");
+  result.watcher_role = in.get<std::string_view>("watcher_role");
   return result;
 }
 

@@ -4,10 +4,10 @@ import { Fragment, h } from "preact";
 import { useRef, useState } from "preact/hooks";
 
 import type { Chat, Conversation, FoundPage, HistoryPage, Message } from "../client.js";
-import { filesOf } from "../message/attachment.js";
 import { useChanges } from "../message/changes.js";
 import { useUnexpired } from "../message/expiry.js";
-import { isMedium, Thumbnail } from "../message/thumbnail.js";
+import { filesOf, isMedium } from "../message/files.js";
+import { Thumbnail } from "../message/thumbnail.js";
 import type { PanelProps } from "../parts/contract.js";
 import { inPlainOrder } from "../people/names.js";
 import { openChat } from "../state/route.js";

@@ -8,30 +8,26 @@ import { useUnexpired } from "../message/expiry.js";
 import type { ActiveProps, MessageProps } from "../message/props.js";
 import { PersonRow } from "../people/avatar.js";
 import { useSession } from "../state/session.js";
-import { dateAndTime, listOf, numeral } from "../texts/format.js";
-import { reworded } from "../texts/index.js";
+import { listOf, numeral } from "../texts/format.js";
 import { LongList } from "../ui/controls.js";
 import { Dialog } from "../ui/dialog.js";
 import { ErrorLine } from "../ui/form.js";
 import { Icon } from "../ui/icon.js";
 import { attempt, openOverlay, toast } from "../ui/overlays.js";
 import { t } from "./texts.js";
+import { pollFacts, toggleVote } from "./voting.js";
 
 export function Poll(props: ActiveProps) {
   const mayVote = allowedActions(useSession(), props.room, props.message).react;
-  const { conversation, message: { seq, poll, tally }, tabIndex } = props;
+  const { conversation, message: { poll, tally }, tabIndex } = props;
   const { options, votes = 1, ends } = poll!;
   const { counts = [], voters = 0, chosen = [] } = tally ?? {};
   const hasEnded = useUnexpired([{ expires: ends }]).length === 0 || Boolean(tally?.ended);
   const isClosed = hasEnded || !mayVote || conversation.sealed;
   const toggle = (option: number) => {
-    const next = chosen.includes(option) ? chosen.filter(x => x !== option) : [...votes > 1 ? chosen : [], option];
-    if (next.length > votes)
-      return toast(t("chooseUpTo", votes));
-    attempt(conversation.vote(seq, next).catch(reworded({ too_late: "poll_ended" })));
+    const sent = toggleVote(conversation, props.message, option);
+    return sent ? attempt(sent) : toast(t("chooseUpTo", votes));
   };
-  const facts = hasEnded ? [t("pollEnded")]
-    : [votes > 1 && t("chooseUpTo", votes), ends && t("until", dateAndTime(ends))];
   return (
     <div class="poll">
       {options.map((option, at) =>
@@ -45,7 +41,7 @@ export function Poll(props: ActiveProps) {
         {voters > 0 && <button class="link" tabIndex={tabIndex} onClick={() => openOverlay(() => <Votes {...props} />)}>
           {t("voterCount", voters)}
         </button>}
-        {facts.filter(Boolean).join(" · ")}
+        {pollFacts(poll!, hasEnded)}
       </small>
     </div>
   );

@@ -1,11 +1,10 @@
 import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { Composer as ComposerState, prepareInPage, type Staged, type TextPart } from "../client.js";
+import { Composer as ComposerState, prepareInPage, type Staged } from "../client.js";
 import { replaceEmojiNames } from "../emoji/catalog.js";
 import { openEmojiPicker } from "../emoji/picker.js";
-import { prose } from "../message/markdown.js";
-import { parseParts } from "../message/mentions.js";
+import { markup } from "../message/mentions.js";
 import { useObserved } from "../state/observed.js";
 import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
@@ -36,7 +35,6 @@ interface Props extends Tasks {
 const warnFromBytesLeft = 2000;
 /** By the key that is pressed with Ctrl. */
 const marks: Record<string, string | undefined> = { b: "**", i: "*", e: "`" };
-const markup = { prose, withoutHidden: (parts: TextPart[]) => parseParts(parts).parts };
 
 /** A user who may not write gets a box only for an edit. */
 export function Composer(props: Props) {

@@ -19,7 +19,7 @@ export function DropZone({ take, offered }: { take: (files: File[]) => void; off
   const latest = useRef(take);
   latest.current = take;
   useLayoutEffect(() => {
-    const area = zone.current!.closest<HTMLElement>(".conversation, .side-panel")!;
+    const area = zone.current!.closest<HTMLElement>(".conversation, .side-panel, .standalone")!;
     const listening = new AbortController();
     const on = (name: "dragenter" | "dragleave" | "dragover" | "drop", listener?: (files: FileList) => void) =>
       area.addEventListener(name, event => {

@@ -5,12 +5,12 @@ import { useEffect, useRef, useState } from "preact/hooks";
 
 import type { Staged } from "../client.js";
 import { Waveform } from "../message/voice_note.js";
+import { waveformOf } from "../message/waveform.js";
 import { useSession } from "../state/session.js";
 import { minutesAndSeconds } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { IconButton } from "../ui/icon.js";
 import { toast } from "../ui/overlays.js";
-import { toHex } from "../ui/pictures.js";
 
 const sampleEveryMs = 100;
 const bars = 48;
@@ -62,12 +62,9 @@ class Recording {
     this.stop();
     const data = await this.#data;
     const type = data.type.split(";")[0]!;
-    const loudest = Math.max(0.1, ...levels);
-    const heights = Array.from({ length: bars }, (_, at) => Math.max(0,
-      ...levels.slice(Math.floor(at * levels.length / bars), Math.ceil((at + 1) * levels.length / bars))));
     return {
       file: new File([data], `voice.${type === "audio/mp4" ? "m4a" : type.slice("audio/".length)}`, { type }),
-      duration_ms: ms, waveform: toHex(heights.map(height => Math.round(255 * height / loudest))),
+      duration_ms: ms, waveform: waveformOf(levels),
     };
   }
 }

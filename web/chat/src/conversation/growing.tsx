@@ -10,10 +10,12 @@ import { Button } from "../ui/controls.js";
 import { useStore } from "../ui/hooks.js";
 import { attempt } from "../ui/overlays.js";
 import { Replaceable } from "../ui/replaceable.js";
+import { useSurface } from "../ui/surface.js";
 
 /** Messages that grow, at the end of the timeline. No live region has them: the stored message is announced, once. */
 export function GrowingRows({ conversation, writable }: { conversation: Conversation; writable: boolean }) {
   const { chat, people, state } = useSession();
+  const inBubbles = useSurface().messageStyle === "bubbles";
   useStore(state.growing);
   const shown = state.growingIn(conversation);
   const stop = (item: GrowingText) => {
@@ -21,13 +23,13 @@ export function GrowingRows({ conversation, writable }: { conversation: Conversa
     focusComposer(); // The button goes.
   };
   return <>{shown.map(({ key, sender, text, stoppable }, at) => (
-    <li key={key} class={`message growing${sender === chat.user ? " own" : ""}`}
+    <li key={key} class={`message growing${inBubbles && sender === chat.user ? " own" : ""}`}
       aria-label={t("typing", 1, people.nameOf(sender))}>
       <Replaceable part="growingMessage" data={() => ({
         conversation, user: sender, author: people.nameOf(sender), text,
         stop: stoppable && writable ? () => stop(shown[at]!) : undefined,
       })}>
-        {sender !== chat.user && !conversation.peer && <Author user={sender} />}
+        {(!inBubbles || (sender !== chat.user && !conversation.peer)) && <Author user={sender} />}
         <div class="bubble-line"><div class="bubble"><RichText text={text} tabIndex={-1} whole /></div></div>
         {stoppable && writable && <Button label={t("stopGrowing")} action={() => stop(shown[at]!)} />}
       </Replaceable>

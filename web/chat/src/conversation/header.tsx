@@ -6,8 +6,9 @@ import { chatItems } from "../list/chat_menu.js";
 import { useParts } from "../parts/contract.js";
 import { openPart } from "../parts/on_demand.js";
 import { ChatAvatar } from "../people/avatar.js";
-import { describePresence, opensCard } from "../people/card.js";
+import { opensCard } from "../people/card.js";
 import { deletedName, handleOf } from "../people/names.js";
+import { describePresence } from "../people/presence.js";
 import { maySeal } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 import { useRoomData } from "../state/room_data.js";
@@ -34,15 +35,16 @@ export function Header({ room, writable, panel, toggle }:
   const session = useSession();
   const parts = useParts();
   const { host, layout, parts: replaced, isForVisitor } = useSurface();
-  const { conversation, details, announcement, disappearing } = room;
-  const { peer, info, sealed } = conversation;
+  const { conversation, details, announcement, disappearing, viewers } = room;
+  const { peer, info, sealed, watching, isOnlyWatched } = conversation;
   const name = peer !== deletedName && peer;
   useEffect(() => name ? session.people.watch(name) : undefined, [name]);
   const isLive = info?.kind === "live";
-  const hasDetails = !peer && !info?.last_seq && !isForVisitor;
+  const hasDetails = !peer && (isOnlyWatched ? !!details : !info?.last_seq) && !isForVisitor;
+  const members = isOnlyWatched ? watching!.members : hasDetails && details?.total;
   const facts = [
     ...peer ? [handleOf(peer), describePresence(session.people.presence.get(peer))]
-      : [hasDetails && details && t("memberCount", details.total), isLive && t("liveRoom")],
+      : [members && t("memberCount", members), viewers && t("viewerCount", viewers), isLive && t("liveRoom")],
     disappearing > 0 && t("disappearAfter", duration(disappearing)),
   ].filter(Boolean);
   const openDetails = () => appTakes({ type: "details", conversation })
@@ -90,9 +92,10 @@ export function Header({ room, writable, panel, toggle }:
       </Replaceable>
       {replaced.header && <>{lock}<slot name="actions" /></>}
     </header>
-    {hasDetails && announcement && <button class="announcement" onClick={openDetails}>
-      <Icon name="announce" label={t("announcement")} /><span dir="auto">{announcement}</span>
-    </button>}
+    {(hasDetails || isOnlyWatched) && announcement
+      && <button class="announcement" disabled={isForVisitor} onClick={openDetails}>
+        <Icon name="announce" label={t("announcement")} /><span dir="auto">{announcement}</span>
+      </button>}
     <PinBar room={room} showAll={() => toggle("pins")} />
   </>;
 }

@@ -1,23 +1,24 @@
 import { h } from "preact";
 import { useCallback, useMemo, useState } from "preact/hooks";
 
-import { draftKey, isMuted, type Conversation } from "../client.js";
+import { draftKey, type Conversation } from "../client.js";
 import { Composer } from "../composer/composer.js";
 import { focusComposer } from "../composer/focus.js";
 import { useTasks } from "../composer/task.js";
 import { onDemand } from "../parts/on_demand.js";
-import { deletedName } from "../people/names.js";
 import { lacksKey, OpenEncryption, useEncryption } from "../sealed/hooks.js";
 import { EncryptionNotice, EncryptionPanel } from "../sealed/on_demand.js";
-import { useRoom, type Room } from "../state/room.js";
+import { useRoom } from "../state/room.js";
 import { chatPath, navigate, useRoute } from "../state/route.js";
 import { useSession } from "../state/session.js";
-import { t, type TextKey } from "../texts/index.js";
+import { t } from "../texts/index.js";
 import { useStore } from "../ui/hooks.js";
 import { useSurface } from "../ui/surface.js";
+import { isForPeople } from "./grouping.js";
 import { Header, type Panel } from "./header.js";
+import { JoinBar } from "./join_bar.js";
 import { PinsPanel } from "./pins.js";
-import { isForPeople } from "./rows.js";
+import { whyReadOnly } from "./read_only.js";
 import { ScheduledLink } from "./scheduled.js";
 import { Search } from "./search.js";
 import { StrangerNotice } from "./stranger.js";
@@ -53,9 +54,9 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
     setPanel(undefined);
     focusComposer();
   };
-  const { peer } = conversation;
-  const readOnly = session.people.isBlocked(peer ?? "") ? "youBlocked" : whyReadOnly(room);
-  const writable = !readOnly && !locked;
+  const { peer, isOnlyWatched } = conversation;
+  const readOnly = whyReadOnly(session, room);
+  const writable = !readOnly && !locked && !session.chat.isViewer;
   const shownPanel = thread ? undefined : panel;
   return (
     <section class="pane" aria-label={session.titleOf(conversation)}>
@@ -69,7 +70,9 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
           {sealed && (!readOnly || locked) && <EncryptionNotice conversation={conversation} encryption={encryption} />}
           {conversation.info && session.takesAdditions(conversation) && <ScheduledLink conversation={conversation} />}
           {readOnly && <p class="read-only" role="status">{t(readOnly)}</p>}
-          {writable && !room.may("write") && !tasks.task && <p class="read-only" role="status">{t("mayNotWrite")}</p>}
+          {writable && !room.may("write") && !tasks.task && !isOnlyWatched
+            && <p class="read-only" role="status">{t("mayNotWrite")}</p>}
+          {isOnlyWatched && !session.chat.isViewer && <JoinBar conversation={conversation} />}
           {writable && <Composer room={room} {...tasks} sent={() => setSends(sends + 1)} />}
         </div>
         {thread ? <ThreadPanel key={thread} room={room} root={thread} writable={writable}
@@ -83,16 +86,4 @@ export function ConversationPane({ conversation }: { conversation: Conversation 
         lacksOldKeys={messages.some(lacksKey)} close={closePanel} />}
     </section>
   );
-}
-
-function whyReadOnly(room: Room): TextKey | undefined {
-  if (room.conversation.peer) // A direct chat whose stay has ended opens again with the user's next message.
-    return room.conversation.peer === deletedName ? "peerDeleted" : undefined;
-  if (room.isDissolved)
-    return "error_dissolved";
-  if (room.conversation.info?.last_seq)
-    return "error_not_member";
-  if (isMuted(room.me))
-    return "youAreMuted";
-  return room.isQuiet ? "quiet" : undefined;
 }

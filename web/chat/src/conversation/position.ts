@@ -16,6 +16,8 @@ import { ScrollKeeper } from "./scroll_keeper.js";
 /** With more messages than this, the window keeps only those on the screen and `keptRows` on each side. */
 const maxRows = 300;
 const keptRows = 80;
+/** At the end of a live or a watched room, so many new rows make it shrink. Each row adds to the cost of a message. */
+const streamSlack = 30;
 
 /** A seq, an earlier place, the first unread message, or the last message. "here" leaves the timeline where it is. */
 type Place = number | ScrollPlace | "unread" | "end" | "here";
@@ -138,7 +140,12 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
     const [above, below] = [messages.slice(0, top), messages.slice(bottom)];
     reading.look({ above, below, range });
     const stored = messages.filter(item => item.seq > 0).length;
-    if (stored > Math.max(maxRows, bottom - top + 2 * keptRows) && conversation.info?.kind !== "live")
+    const isLive = conversation.info?.kind === "live";
+    const hasStreamed = keeper.follows && top > keptRows + streamSlack;
+    if (isLive && hasStreamed)
+      view.narrowLive(messages.length - top + keptRows);
+    else if (!isLive
+      && (stored > Math.max(maxRows, bottom - top + 2 * keptRows) || (conversation.isOnlyWatched && hasStreamed)))
       view.narrow(above.at(-keptRows)?.seq ?? 0, below[keptRows - 1]?.seq || undefined);
   };
   const latestLook = useRef(look);

@@ -15,12 +15,14 @@ import { moveFocus } from "../ui/keyboard.js";
 import { attempt } from "../ui/overlays.js";
 import { SidePanel } from "../ui/side_panel.js";
 import { useSurface } from "../ui/surface.js";
-import { isForPeople, useRows } from "./rows.js";
+import { isForPeople } from "./grouping.js";
+import { listClass, useRows } from "./rows.js";
 import { ScrollKeeper } from "./scroll_keeper.js";
 
 export function ThreadPanel({ room, root, writable, close }:
   { room: Room; root: number; writable: boolean; close: () => void }) {
-  const { attended } = useSurface();
+  const surface = useSurface();
+  const { attended } = surface;
   const { conversation } = room;
   const { chat, online } = useSession();
   const thread = useObserved(() => new OpenThread(chat, conversation, root));
@@ -50,7 +52,7 @@ export function ThreadPanel({ room, root, writable, close }:
     <SidePanel kind="thread" title={t("thread")} actions={follow} close={close}>
       <div class="timeline">
         <div class="scroller" ref={box} onScroll={onScroll}>
-          <ol aria-label={t("thread")} class={conversation.peer ? "" : "with-authors"}
+          <ol aria-label={t("thread")} class={listClass(surface, conversation)}
             onKeyDown={event => moveFocus(event, "[data-seq]")}>
             <Gallery.Provider value={thread.view}>
               {rows.slice(0, first.length)}

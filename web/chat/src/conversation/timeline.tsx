@@ -1,6 +1,7 @@
 import { h } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
 
-import type { GroupStatus } from "../client.js";
+import type { GroupStatus, Shown } from "../client.js";
 import { focusComposer } from "../composer/focus.js";
 import { Gallery } from "../message/attachment.js";
 import type { Room } from "../state/room.js";
@@ -15,7 +16,7 @@ import { useSurface } from "../ui/surface.js";
 import { GrowingRows } from "./growing.js";
 import { MentionButton } from "./mention_button.js";
 import { usePosition, type Contents } from "./position.js";
-import { useRows } from "./rows.js";
+import { listClass, useRows } from "./rows.js";
 
 interface Props extends Contents {
   room: Room;
@@ -33,11 +34,19 @@ const hasOnlyEvents = ({ view, messages }: Contents) =>
 export function Timeline({ room, begin, changes = [], ...contents }: Props) {
   const { chat, people } = useSession();
   const { conversation } = room;
-  const { isForVisitor } = useSurface();
+  const surface = useSurface();
+  const { isForVisitor } = surface;
   const messages = contents.messages.filter(item => !isForVisitor || item.type !== "event" || item.seq > 1);
   const { box, moving, atEnd, marked, readBefore, hasSkipped, go, onScroll } = usePosition(conversation, contents);
   const firstUnread = messages
     .find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
+  const [missedUpTo, setMissedUpTo] = useState(Infinity);
+  useLayoutEffect(() => conversation.on("gap", ({ to }) => setMissedUpTo(to)), []);
+  const isFlat = surface.messageStyle === "flat";
+  useLayoutEffect(() => isFlat ? room.showMembers() : undefined, [isFlat]); // Their roles label the authors.
+  const gapLine = (before: Shown | undefined, message?: Shown) =>
+    before?.seq && before.seq <= missedUpTo && missedUpTo < (message?.seq || Infinity)
+      ? <li key="gap" class="event gap">{t("fellBehind")}</li> : undefined;
   const messageRows = useRows({ room, messages, firstUnread, marked, begin });
   const changesBetween = (after: number, upTo: number) => changes.filter(({ time }) => after < time && time <= upTo)
     .map(({ time, user_id, name, what }) => <li key={`${time} ${user_id} ${what}`} class={`event change ${what}`}>
@@ -49,6 +58,7 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
     const startsDay = !before || dayOf(before.time) !== dayOf(message.time);
     return [
       ...before ? changesBetween(before.time, message.time) : [],
+      gapLine(before, message),
       startsDay && <li key={`day ${message.key}`} class="day"><h3>{dayName(message.time)}</h3></li>,
       message === firstUnread && <li key="unread" class="unread-line">{t("unreadLine")}</li>,
       messageRows[at],
@@ -65,10 +75,11 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
       <div class="scroller" ref={box} onScroll={onScroll}>
         {!moving && (messages.length === 0 || (begin && hasOnlyEvents(contents)))
           && <Empty reason="noMessages" text={t("noMessages")} />}
-        <ol aria-label={t("messages")} aria-busy={moving} class={conversation.peer ? "" : "with-authors"}
+        <ol aria-label={t("messages")} aria-busy={moving} class={listClass(surface, conversation)}
           onKeyDown={event => event.key === "Escape" && begin ? onEscape(event, focusComposer)
             : moveFocus(event, "[data-seq]")}>
           <Gallery.Provider value={contents.view}>{rows}</Gallery.Provider>
+          {contents.view.atEnd && gapLine(messages.at(-1))}
           {contents.view.atEnd && changesBetween(messages.at(-1)?.time ?? 0, Infinity)}
           {contents.view.atEnd && <GrowingRows conversation={conversation} writable={!!begin} />}
         </ol>

@@ -153,6 +153,11 @@ export interface ActionData {
     conversation: Conversation;
     root: number;
   };
+  /** Goes to the message that a reply quotes. */
+  quote: {
+    conversation: Conversation;
+    seq: number;
+  };
   /** Asks where to forward a message. */
   forward: {
     conversation: Conversation;
@@ -161,6 +166,16 @@ export interface ActionData {
 }
 
 export type Action = { [Type in keyof ActionData]: { type: Type } & ActionData[Type] }[keyof ActionData];
+
+/** `flat` is for teams, and `compact` for live streams. Both label roles and bots. */
+export type MessageStyle = "bubbles" | "flat" | "compact";
+
+/** What the user copies a link to. */
+export type LinkTarget = { conversation: Conversation }
+  & ({ type: "message"; seq: number } | { type: "room" } | { type: "invitation"; code: string });
+
+/** Returns the app's own URL. Without one, a message has no link, and the others lead to the node's web chat. */
+export type LinkTo = (target: LinkTarget) => string | undefined;
 
 /** A part that keeps its box when its data changes. */
 export interface Drawing<Data> {

@@ -1,4 +1,4 @@
-import { h, render } from "preact";
+import { h, render, type ComponentChild } from "preact";
 
 import type { Chat } from "../../../client/src/index.js";
 import { conversationError, type Outcomes } from "../../../client/src/internal.js";
@@ -7,23 +7,30 @@ import { conversationAt, routeOf } from "../state/route.js";
 import type { AppTexts } from "../texts/contract.js";
 import { setAppTexts } from "../texts/index.js";
 import { Surface } from "../ui/surface.js";
-import type { DrawMessage, DrawParts, SealingSecret } from "./contract.js";
+import type { DrawMessage, DrawParts, LinkTo, SealingSecret } from "./contract.js";
 import { followLanguage } from "./language.js";
 import type { Bubble } from "./launcher.js";
-import { logIn } from "./login.js";
+import { logIn, logInViewer } from "./login.js";
 import { usableParts } from "./part_names.js";
+import { withRoomId } from "./room_keys.js";
 import { Root } from "./root.js";
 import { styles } from "./sheet.js";
 
 /** A server that renders a page imports this module too, and has no DOM. */
 const Base: typeof HTMLElement = globalThis.HTMLElement ?? Object;
 
+const rowAttributes = ["avatar-origins", "message-style", "thread"];
+
 /** The web chat inside another page. It touches neither the page's title, nor its address, nor its keys. */
 export class ParleyChatElement extends Base {
-  static readonly observedAttributes = ["url", "user", "token-url", "visitor-url", "conversation", "layout", "tags"];
+  static readonly observedAttributes = [
+    "url", "user", "token-url", "viewer-token-url", "visitor-url", "conversation", "layout", "tags", ...rowAttributes,
+  ];
 
   /** @internal */
   protected readonly bubble?: Bubble;
+  /** @internal It takes the place of the list and the conversation. */
+  protected readonly content?: () => ComponentChild;
   readonly #surface: Surface;
   readonly #shadow = this.attachShadow({ mode: "open" });
   #path = "";
@@ -42,9 +49,10 @@ export class ParleyChatElement extends Base {
   constructor() {
     super();
     this.#shadow.adoptedStyleSheets = [styles()];
-    this.#surface = new Surface(this.#shadow, { path: () => this.#path, go: path => this.#go(path) });
+    this.#surface = new Surface(this.#shadow,
+      { path: () => withRoomId(this.chat, this.#path), go: path => this.#go(path) });
     // A page may have set properties before the element was defined. They hide the setters.
-    for (const name of ["chat", "kinds", "parts", "texts", "sealingSecret", "open"])
+    for (const name of ["chat", "kinds", "parts", "texts", "sealingSecret", "linkTo", "open", "message", "previous"])
       if (Object.hasOwn(this, name)) {
         const value: unknown = Reflect.get(this, name);
         Reflect.deleteProperty(this, name);
@@ -113,6 +121,17 @@ export class ParleyChatElement extends Base {
     queueMicrotask(() => this.#render());
   }
 
+  /** With it, "Copy link" copies the app's own URLs. */
+  get linkTo(): LinkTo | undefined {
+    return this.#surface.linkTo;
+  }
+
+  set linkTo(linkTo: LinkTo | undefined) {
+    if (linkTo && typeof linkTo !== "function")
+      throw new TypeError("linkTo must be a function that returns a URL");
+    this.#surface.linkTo = linkTo;
+  }
+
   connectedCallback(): void {
     const { signal } = this.#attached = new AbortController();
     this.#surface.attach(signal);
@@ -137,7 +156,11 @@ export class ParleyChatElement extends Base {
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (before === value)
       return;
-    if (name === "tags")
+    if (name === "message-style")
+      this.#surface.messageStyle = value === "flat" || value === "compact" ? value : "bubbles";
+    if (rowAttributes.includes(name))
+      ++this.#surface.version;
+    if (name === "tags" || rowAttributes.includes(name))
       return redraw();
     if (name !== "conversation" && name !== "layout")
       return this.#connect();
@@ -145,14 +168,15 @@ export class ParleyChatElement extends Base {
     this.#surface.layout = layout === "both" || layout === "list" || layout === "chat" ? layout
       : conversation ? "chat" : "both";
     this.#path = conversation ? `#chat/${conversation}` : "";
-    this.#malformed = conversation ? conversationError(routeOf(this.#path).target || conversation) : undefined;
+    const { screen, target } = routeOf(this.#path);
+    this.#malformed = conversation && screen !== "key" ? conversationError(target || conversation) : undefined;
     queueMicrotask(() => this.#reportMalformed());
     redraw();
   }
 
   /** An element with one conversation stays in it, and leaves others to the page. */
   #go(path: string): void {
-    const [from, to] = [this.#path, path].map(each => conversationAt(this.chat!, routeOf(each)));
+    const [from, to] = [this.#surface.address.path(), path].map(each => conversationAt(this.chat!, routeOf(each)));
     if (this.#surface.layout !== "chat" || to === from)
       this.#path = path;
     if (to && (to !== from || this.#surface.layout === "list"))
@@ -170,7 +194,7 @@ export class ParleyChatElement extends Base {
       if (login !== this.#login)
         return;
       this.#render();
-      if (this.#attached && !this.#given && this.hasAttribute("token-url"))
+      if (this.#attached && !this.#given && (this.hasAttribute("token-url") || this.hasAttribute("viewer-token-url")))
         this.#logIn();
     });
   }
@@ -190,6 +214,8 @@ export class ParleyChatElement extends Base {
         this.#render();
       },
     };
+    if (!this.hasAttribute("token-url"))
+      return void (this.#closeOwn = logInViewer(url, this.getAttribute("viewer-token-url")!, outcomes));
     if (!this.#surface.isForVisitor)
       return void (this.#closeOwn = open(outcomes));
     const end = new AbortController();
@@ -209,9 +235,9 @@ export class ParleyChatElement extends Base {
 
   #render(): void {
     const props = {
-      surface: this.#surface, bubble: this.bubble, chat: this.chat, failure: this.#failure,
+      surface: this.#surface, bubble: this.bubble, content: this.content, chat: this.chat, failure: this.#failure,
       retry: () => this.#connect(), secret: this.#secret,
-      secretFailed: (error: unknown) => this.#emit("parley-error", error),
+      report: (error: unknown) => this.#emit("parley-error", error),
     };
     render(this.#attached && h(Root, props), this.#shadow);
     this.#reportMalformed();

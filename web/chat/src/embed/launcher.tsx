@@ -87,5 +87,7 @@ function useUnread(session: Session | undefined): number {
   const only = session && layout === "chat" ? conversationAt(session.chat, route) : undefined;
   const lacksRow = only && !only.info && session?.online && session.list.hasMore;
   useEffect(() => lacksRow ? inBackground(session.list.loadAll()) : undefined, [lacksRow]);
+  if (layout === "chat" && route.screen === "key")
+    return 0;
   return (only ?? tagged ?? session?.list)?.unread ?? 0;
 }

@@ -1,4 +1,4 @@
-import { h } from "preact";
+import { h, type ComponentChild } from "preact";
 import { useLayoutEffect, useMemo } from "preact/hooks";
 
 import { ChatList, type Chat } from "../client.js";
@@ -15,6 +15,7 @@ import { appTakes, SurfaceContext, type Surface } from "../ui/surface.js";
 import { AppSecret } from "./app_secret.js";
 import type { SealingSecret } from "./contract.js";
 import { Launcher, type Bubble } from "./launcher.js";
+import { useRoomKey } from "./room_keys.js";
 import { styles } from "./sheet.js";
 
 const sessions = new WeakMap<Chat, Session>();
@@ -31,12 +32,14 @@ function sessionOf(chat: Chat): Session {
 interface Props {
   surface: Surface;
   bubble: Bubble | undefined;
+  content: (() => ComponentChild) | undefined;
   chat: Chat | undefined;
   /** The cause of a failed login, for the app's developer. */
   failure: string;
   retry: () => void;
   secret: SealingSecret | undefined;
-  secretFailed: (error: unknown) => void;
+  /** Tells the page of an error. */
+  report: (error: unknown) => void;
 }
 
 /** A link to a screen must not change the address of the page. The links in an app's own boxes are left alone. */
@@ -61,18 +64,20 @@ function useTagged(chat: Chat | undefined, attribute: string | null): ChatList |
 }
 
 /** The content of an element's shadow root. */
-export function Root({ surface, bubble, chat, failure, retry, secret, secretFailed }: Props) {
+export function Root({ surface, bubble, content, chat, failure, retry, secret, report }: Props) {
   useRedraw();
   const hasEnded = chat?.state.code === "logged_out";
   const session = chat && !hasEnded && !surface.welcome ? sessionOf(chat) : undefined;
   surface.tagged = useTagged(session?.chat, surface.host!.getAttribute("tags"));
-  const content = (
-    <div class="surface" lang={locale()} dir={direction()} onClick={event => followLink(event, surface)}>
+  surface.awaitsRoom = useRoomKey(session?.chat, surface.address.path(), report);
+  const inside = (
+    <div class={`surface ${surface.messageStyle}${content ? " standalone" : ""}`} lang={locale()} dir={direction()}
+      onClick={event => followLink(event, surface)}>
       {bubble && <IconButton icon="down" label={t("closeChat")} onClick={() => bubble.open = false} />}
       {session ? <SessionContext.Provider key={chat} value={session}>
-        <PartsContext.Provider value={parts}><Shell /></PartsContext.Provider>
+        <PartsContext.Provider value={parts}>{content ? content() : <Shell />}</PartsContext.Provider>
       </SessionContext.Provider>
-        : surface.welcome?.() ?? <div class="placeholder" role="status">
+        : content && !failure ? null : surface.welcome?.() ?? <div class="placeholder" role="status">
           {hasEnded ? <Failure reason="loggedOut" text={t("error_logged_out")} />
             : failure ? <Failure reason="login" text={t("notConnected")} retry={retry}>
               <small lang="en" dir="ltr">{failure}</small>
@@ -83,9 +88,9 @@ export function Root({ surface, bubble, chat, failure, retry, secret, secretFail
   return (
     <SurfaceContext.Provider value={surface}>
       {session && secret && <SessionContext.Provider key={chat} value={session}>
-        <AppSecret secret={secret} failed={secretFailed} />
+        <AppSecret secret={secret} failed={report} />
       </SessionContext.Provider>}
-      {bubble ? <Launcher bubble={bubble} session={session}>{content}</Launcher> : content}
+      {bubble ? <Launcher bubble={bubble} session={session}>{inside}</Launcher> : inside}
     </SurfaceContext.Provider>
   );
 }

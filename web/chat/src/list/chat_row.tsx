@@ -1,26 +1,25 @@
 import { Fragment, h } from "preact";
 
 import { isMuted, type Conversation } from "../client.js";
-import { firstMedium, Thumbnail } from "../message/thumbnail.js";
+import { Thumbnail } from "../message/thumbnail.js";
 import { ChatAvatar } from "../people/avatar.js";
 import { chatPath } from "../state/route.js";
-import { useSession, type Session } from "../state/session.js";
+import { useSession } from "../state/session.js";
 import { numeral, shortTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
-import { preview } from "../texts/summary.js";
 import { Icon } from "../ui/icon.js";
 import { contextMenu, openMenu } from "../ui/menu.js";
 import { chatItems } from "./chat_menu.js";
+import { lastLine, previewLength } from "./last_line.js";
 import { RowContent } from "./row_content.js";
 import { Ticks } from "./ticks.js";
-
-const previewLength = 120;
 
 export function ChatRow({ conversation, isOpen, isTabStop }:
   { conversation: Conversation; isOpen: boolean; isTabStop: boolean }) {
   const session = useSession();
-  const { pinned, unread, unread_from, mentions } = conversation.info!;
-  const { latest: last, active } = conversation;
+  const { pinned, unread, unread_from, thread_mentions = 0 } = conversation.info!;
+  const mentions = conversation.info!.mentions + thread_mentions;
+  const { latest: last, sortTime } = conversation;
   const isOwn = last?.type === "message" && last.sender === session.chat.user && last.seq > 0;
   const { by = "", text, medium } = lastLine(session, conversation);
   const muted = isMuted(conversation.info);
@@ -38,7 +37,7 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
               {muted && <Icon name="mute" label={t("muted")} />}
               {pinned && <Icon name="pin" label={t("pinned")} />}
               {isOwn && !draft && <Ticks conversation={conversation} seq={last.seq} />}
-              {active > 0 && <time>{shortTime(active)}</time>}
+              {sortTime > 0 && <time>{shortTime(sortTime)}</time>}
             </div>
             <div>
               <small class="last-line">
@@ -61,16 +60,4 @@ export function ChatRow({ conversation, isOpen, isTabStop }:
       </a>
     </li>
   );
-}
-
-/** The author stands apart from the text, because each has its own direction. */
-function lastLine({ chat, people }: Session, { latest: last, peer }: Conversation) {
-  if (!last)
-    return { text: "" };
-  if (!peer && last.type === "message" && people.isBlocked(last.sender))
-    return { text: t("folded") };
-  const text = preview(last, people.nameOf, previewLength);
-  const author = last.sender === chat.user ? t("you") : people.nameOf(last.sender);
-  const by = last.sender === peer || !text ? "" : t("authorAndText", author, "");
-  return { by, text, medium: firstMedium(last) };
 }

@@ -11,10 +11,13 @@ import { useSurface } from "../ui/surface.js";
 
 /** The button for what concerns all chats. Above a part of them it would mislead. */
 export function ListMenu() {
-  const { chat, hasAdditions } = useSession();
-  const { tagged } = useSurface();
+  const session = useSession();
+  const { chat, hasAdditions } = session;
+  const { layout, tagged } = useSurface();
   const parts = useParts();
   const items = (): MenuItem[] => [
+    !!chat.state.channels && layout === "both" && session.may("join_rooms")
+      && ["search", t("browseRooms"), () => openPart(parts.room(), ({ RoomBrowser }) => <RoomBrowser />)],
     ["thread", t("unreadThreads"), () => openPart(parts.additions(), ({ UnreadThreads }) => <UnreadThreads />)],
     ["clock", t("scheduledMessages"), () => openPart(parts.additions(), ({ ScheduledList }) => <ScheduledList />)],
     ["checks", t("markAllRead"), () => attempt(chat.readAll())],

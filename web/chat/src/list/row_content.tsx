@@ -12,10 +12,10 @@ export function RowContent({ conversation, selected, preview, children }:
   const session = useSession();
   const data = useRoomData(conversation, "row");
   const { pinned, unread, mentions } = conversation.info!;
-  const { active } = conversation;
+  const { sortTime } = conversation;
   const fields = () => ({
     conversation, selected, preview, data, unread, mentions, pinned: !!pinned, muted: isMuted(conversation.info),
-    title: session.titleOf(conversation), time: active > 0 ? shortTime(active) : "",
+    title: session.titleOf(conversation), time: sortTime > 0 ? shortTime(sortTime) : "",
   });
   return <Replaceable part="row" data={fields}>{children}</Replaceable>;
 }

@@ -7,9 +7,10 @@ import { openEmojiPicker } from "../emoji/picker.js";
 import { markUnread } from "../list/chat_menu.js";
 import { ChatPicker } from "../list/chat_picker.js";
 import { dialogOnDemand } from "../parts/on_demand.js";
+import { moderationItems } from "../people/moderation.js";
 import { reportItem } from "../people/report.js";
 import type { Room } from "../state/room.js";
-import { absoluteLink, openThread } from "../state/route.js";
+import { linkTo, openThread } from "../state/route.js";
 import type { Session, Task } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
@@ -19,17 +20,14 @@ import { openMenu, openSubmenu, pointOf, type MenuItem, type Point } from "../ui
 import { attempt, openOverlay } from "../ui/overlays.js";
 import { activeSurface, appTakes, useSurface, type Surface } from "../ui/surface.js";
 import { allowedActions } from "./allowed.js";
-import { filesOf } from "./attachment.js";
+import { filesOf } from "./files.js";
 import type { MessageProps } from "./props.js";
 import { toggleReaction } from "./reactions.js";
+import { quickReactions, reportMessage } from "./requests.js";
 
 const Readers = dialogOnDemand(all => all.Readers);
 const Reactors = dialogOnDemand(all => all.Reactors);
 const ReactionRemover = dialogOnDemand(all => all.ReactionRemover);
-
-const quickReactions = ["👍", "❤️", "😂", "🎉", "😮"];
-/** A report takes 1 KiB of text. */
-const quotedLength = 150;
 
 export interface Subject {
   session: Session;
@@ -94,7 +92,7 @@ function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] 
     <ChatPicker title={t("forward")} onlySealed={conversation.sealed}
       needs={filesOf(message).length > 0 ? ["write", "attach"] : ["write"]}
       pick={to => attempt(conversation.forward(message, to), t("forwarded"))} />);
-  const rarer = () => rarerItems(subject);
+  const rarer = () => rarerItems(at, subject);
   return [
     ...quickReactions.map((emoji): MenuItem => offers.react && [undefined, emoji, () => react(emoji)]),
     offers.quote && ["reply", t("reply"), () => begin!({ kind: "reply", message })],
@@ -111,28 +109,33 @@ function commonItems(at: Point, subject: Subject, selected: string): MenuItem[] 
       () => attempt(isPinned ? conversation.unpin(seq) : conversation.pin(seq))],
     offers.recall && ["trash", t("recall"),
       () => confirmAction({ title: t("recall"), text: t("recallWarning"), action: () => conversation.recall(seq) })],
+    offers.clearLive && !message.waiting && ["trash", t("recall"), () => confirmAction({
+      title: t("recall"), text: t("recallWarning"), action: () => conversation.clearLive(message.sender, message.time),
+    })],
     !surface.isForVisitor && rarer().some(Boolean) && ["more", t("more"), () => openSubmenu(at, rarer)],
   ];
 }
 
-function rarerItems({ session, room, message }: Subject): MenuItem[] {
+function rarerItems(at: Point, { session, room, message }: Subject): MenuItem[] {
   const { chat, conversation } = room;
-  const { seq, text } = message;
-  const { host, layout } = activeSurface()!;
+  const { seq } = message;
+  const { layout } = activeSurface()!;
   const stored = seq > 0;
+  const link = stored && linkTo(chat, { type: "message", conversation, seq });
+  const isListed = stored && !conversation.isOnlyWatched;
   const hasReactions = Object.keys(message.reactions ?? {}).length > 0;
-  const report = (reason: Reason, note: string) => conversation.report(reason, stored ? { seqs: [seq], text: note }
-    : { user: message.sender, text: `“${text?.slice(0, quotedLength) ?? ""}” ${note}` }); // Live rooms store nothing.
+  const report = (reason: Reason, note: string) => reportMessage(conversation, message, reason, note);
   const show = (Content: FunctionComponent<MessageProps>) =>
     () => openOverlay(() => <Content conversation={conversation} message={message} />);
   return [
-    stored && !host && ["link", t("copyLink"), () => copy(absoluteLink(chat, `#chat/${conversation.id}/${seq}`))],
-    stored && layout === "both" && ["unread", t("markUnread"), () => markUnread(session, conversation, seq)],
-    stored && room.may("see_members") && ["checks", t("readers"), show(Readers)],
+    !!link && ["link", t("copyLink"), () => copy(link)],
+    isListed && layout === "both" && ["unread", t("markUnread"), () => markUnread(session, conversation, seq)],
+    isListed && room.may("see_members") && ["checks", t("readers"), show(Readers)],
     hasReactions && ["smile", t("reactors"), show(Reactors)],
     hasReactions && room.may("recall_others") && ["close", t("removeReaction"), show(ReactionRemover)],
     message.sender !== chat.user && reportItem("reportMessage", report, conversation.sealed),
-    stored && ["hide", t("hide"),
+    ...moderationItems(at, room, message.sender),
+    isListed && ["hide", t("hide"),
       () => confirmAction({ title: t("hide"), text: t("hideWarning"), action: () => conversation.hide([seq]) })],
   ];
 }

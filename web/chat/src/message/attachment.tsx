@@ -3,8 +3,8 @@
 import { createContext, Fragment, h } from "preact";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
 
-import type { FileRef, Said, Shown, View } from "../client.js";
-import { useParts } from "../parts/contract.js";
+import type { FileRef, Said, Shown } from "../client.js";
+import { useParts, type ViewerProps } from "../parts/contract.js";
 import { openPart } from "../parts/on_demand.js";
 import { inPlainOrder } from "../people/names.js";
 import { useFailedLoads } from "../state/failed_loads.js";
@@ -13,25 +13,18 @@ import { sizeOfFile } from "../texts/format.js";
 import { isVoiceNote } from "../texts/summary.js";
 import { ErrorLine } from "../ui/form.js";
 import { Icon } from "../ui/icon.js";
-import { isPicture, previewUrl } from "../ui/pictures.js";
+import { previewUrl } from "../ui/pictures.js";
 import { appTakes } from "../ui/surface.js";
-import { useSource, useWantedOnScreen } from "./source.js";
+import { filesOf, frameSize, showsAsPicture } from "./files.js";
+import { useIsFetched, useSource, useWantedOnScreen } from "./source.js";
 import { VoiceNote } from "./voice_note.js";
 
 const maxSide = 320;
-const minSide = 48;
 /** The time would cover a narrower picture. */
 const minWidthUnderTime = 140;
-/** A larger sealed picture waits for a click. */
-export const maxUnaskedBytes = 20e6;
 
 /** The view whose pictures the viewer pages through. */
-export const Gallery = createContext<View | undefined>(undefined);
-
-export const filesOf = ({ file, attachments = [] }: Said): FileRef[] => file ? [file] : attachments;
-
-export const showsAsPicture = (file: FileRef): boolean =>
-  isPicture(file) && (!file.key || (file.thumbnail ?? file).size <= maxUnaskedBytes);
+export const Gallery = createContext<ViewerProps["view"] | undefined>(undefined);
 
 export function Attachments({ message, tabIndex }: { message: Shown & Said; tabIndex?: number }) {
   const view = useContext(Gallery);
@@ -53,12 +46,9 @@ export function Attachments({ message, tabIndex }: { message: Shown & Said; tabI
   </>;
 }
 
-/** The frame has its final size before the file loads. A file of unknown size is fitted into a fixed frame. */
-function frameOf({ width, height }: Pick<FileRef, "width" | "height">) {
-  const sides = [width || maxSide, height || maxSide * 0.75];
-  const scale = Math.min(1, maxSide / Math.max(...sides));
-  const [across, down] = sides.map(side => Math.max(minSide, Math.round(side * scale)));
-  return { "--width": `${across}px`, "--shape": `${across}/${down}` };
+function frameOf(file: Pick<FileRef, "width" | "height">) {
+  const { width, height } = frameSize(file, maxSide);
+  return { "--width": `${width}px`, "--shape": `${width}/${height}` };
 }
 
 function Picture({ file, tabIndex, open, onError }:
@@ -69,8 +59,9 @@ function Picture({ file, tabIndex, open, onError }:
   const [loaded, setLoaded] = useState(false);
   const small = file.thumbnail ?? file;
   const { url, error } = useSource(small, attempts + useWantedOnScreen(small, button));
+  const isFetched = useIsFetched(small);
   const onLoad = () => {
-    if (!small.key) // The address of a decrypted picture is not used again.
+    if (!isFetched) // The address of a blob is not used again.
       pictures.keep(url!, small.size);
     setLoaded(true);
   };
@@ -100,14 +91,15 @@ function OtherFile({ file, message, tabIndex }: { file: FileRef; message: Shown 
   const [failed, addFailed] = useFailedLoads();
   const [measured, setMeasured] = useState<Pick<FileRef, "width" | "height">>();
   const { url, error } = useSource(file, attempts);
+  const isFetched = useIsFetched(file);
   const name = inPlainOrder(file.name);
   const medium = !failed.includes(url!) && /^(video|audio)\//.exec(file.type)?.[1];
   const poster = useSource(medium === "video" ? file.thumbnail : undefined, attempts).url;
   const isTaken = () => appTakes({ type: "file", file, message });
-  /** The chat clicks the link of a decrypted file itself, and has asked the app before. */
-  const onClick = (event: Event) => (event.isTrusted || !file.key) && isTaken() && event.preventDefault();
+  /** The chat clicks the link of a fetched file itself, and has asked the app before. */
+  const onClick = (event: Event) => (event.isTrusted || !isFetched) && isTaken() && event.preventDefault();
   useEffect(() => {
-    if (url && file.key && !medium)
+    if (url && isFetched && !medium)
       link.current!.click();
   }, [url]);
   const busy = attempts > 0 && !url && !error;
@@ -125,7 +117,7 @@ function OtherFile({ file, message, tabIndex }: { file: FileRef; message: Shown 
         onLoadedMetadata={({ currentTarget: { videoWidth: width, videoHeight: height } }) =>
           file.width || setMeasured({ width, height })} />}
       {url && medium === "audio" && <audio {...player} preload="none" />}
-      {file.key && !url ? <button class="file" tabIndex={tabIndex} aria-busy={busy}
+      {isFetched && !url ? <button class="file" tabIndex={tabIndex} aria-busy={busy}
         onClick={() => isTaken() || load()}>{label}</button>
         : <a ref={link} class="file" href={url} download={name} target="_blank" tabIndex={tabIndex}
           onClick={onClick}>{label}</a>}

@@ -2,7 +2,7 @@ import { h } from "preact";
 import { useContext } from "preact/hooks";
 
 import type { Entry, Said, Shown } from "../client.js";
-import { isFewEmoji } from "../emoji/few.js";
+import { isLoneEmoji } from "../emoji/few.js";
 import { dialogOnDemand, onDemand } from "../parts/on_demand.js";
 import { lacksKey, OpenEncryption } from "../sealed/hooks.js";
 import { useSession, type Task } from "../state/session.js";
@@ -13,8 +13,11 @@ import { Icon } from "../ui/icon.js";
 import { openOverlay } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
 import { Annotations } from "./annotations.js";
-import { Attachments, filesOf } from "./attachment.js";
+import { Attachments } from "./attachment.js";
 import { CustomMessage, MessageBody } from "./custom.js";
+import { changeText, stateIcons, stateOf } from "./delivery.js";
+import { filesOf } from "./files.js";
+import { mentionedNames } from "./inline.js";
 import { PlaceCard } from "./place.js";
 import type { ActiveProps } from "./props.js";
 import { Quote } from "./quote.js";
@@ -22,24 +25,6 @@ import { RichText } from "./rich_text.js";
 
 const Poll = onDemand(async parts => (await parts.additions()).Poll);
 const Versions = dialogOnDemand(all => all.Versions);
-
-const stateIcons = { refused: "alert", waiting: "clock", sent: "check", delivered: "checks", read: "checks" } as const;
-
-/** Undefined for the messages of others. */
-function stateOf({ waiting, revising, receipt }: Shown): keyof typeof stateIcons | undefined {
-  return waiting ? waiting.refused ? "refused" : "waiting" : receipt && revising ? "waiting" : receipt;
-}
-
-/** The small print of a message, for screen readers. */
-export function stateText(message: Shown): string {
-  const state = stateOf(message);
-  const marks = (["edited", "interrupted"] as const).map(mark => mark in message && t(mark));
-  return [clock(message.time), ...marks, state && t(`state_${state}`)].filter(Boolean).join(", ");
-}
-
-function isLoneEmoji({ text = "", attachments, reply_to, forwarded, poll, annotations }: Said): boolean {
-  return !(attachments ?? reply_to ?? forwarded ?? poll ?? annotations) && isFewEmoji(text);
-}
 
 export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThread?: boolean }) {
   const { people: { nameOf }, keys } = useSession();
@@ -50,7 +35,7 @@ export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThrea
   const text = hasFiles ? message.text
     : kind ? message.summary ?? t("unknownMessage") : message.text ?? contentText(message, nameOf);
   const draw = kind && Object.hasOwn(kinds, kind) && kinds[kind];
-  const mentions = [...message.mentions ?? [], ...message.mention_all ? ["all"] : []];
+  const mentions = mentionedNames(message);
   const state = stateOf(message);
   const warning = warningOf(message);
   const openEncryption = useContext(OpenEncryption);
@@ -89,14 +74,12 @@ export function Bubble(props: ActiveProps & { quoted: Shown | undefined; inThrea
 }
 
 /** An edit, a recall, a reaction or a vote that the node has refused. */
-export function RefusedChange({ entry: { key, fields, refused }, of }: { entry: Entry; of: Shown }) {
+export function RefusedChange({ entry, of }: { entry: Entry; of: Shown }) {
   const { chat } = useSession();
-  const change = fields.text ?? fields.reaction
-    ?? fields.options?.map(at => (of as Said).poll?.options[at]).join(", ") ?? t("recall");
   return (
     <p class="error">
-      <span role="alert"><q dir="auto">{change}</q> {t("notSent", errorText(refused))}</span>
-      <button class="link" onClick={() => chat.drop(key)}>{t("cancel")}</button>
+      <span role="alert"><q dir="auto">{changeText(entry, of)}</q> {t("notSent", errorText(entry.refused))}</span>
+      <button class="link" onClick={() => chat.drop(entry.key)}>{t("cancel")}</button>
     </p>
   );
 }

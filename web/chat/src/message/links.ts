@@ -3,7 +3,8 @@
 /** Undefined for other schemes, and for an address with a user, such as https://bank.example@other.example. */
 export function targetOf(href: string): URL | undefined {
   const url = /^(https?:\/\/|mailto:)/i.test(href) ? parseUrl(href) : undefined;
-  return url?.username || url?.password ? undefined : url;
+  // React Native's URL overlooks a user behind a scheme in capitals or further slashes.
+  return url?.username || url?.password || /^https?:[/\\\s]*[^/\\?#]*@/i.test(href) ? undefined : url;
 }
 
 /** `label` is the text as the reader sees it. The parent domains of the target count as its own site. */

@@ -1,7 +1,7 @@
 // Markdown with mentions. A mention passes the lexer as a placeholder, so no character of a name is taken for a mark.
 
 import { shownText, textParts, type Content, type TextPart } from "../client.js";
-import { flatten, oneLine, parse, type Token } from "./markdown.js";
+import { flatten, oneLine, parse, prose, type Token } from "./markdown.js";
 
 export type NameOf = (user: string) => string;
 export type Text = Pick<Content, "text" | "mention_spans">;
@@ -41,6 +41,9 @@ export function parseParts(given: TextPart[], length = Infinity): Parsed {
     raw.split(new RegExp(String.raw`@m(\d+)${end}`)).map((text, at) => at % 2 ? parts[Number(text)]! : { text });
   return { tokens, cut, parts };
 }
+
+/** Tells a composer that an @ in code or in a link is no mention. */
+export const markup = { prose, withoutHidden: (parts: TextPart[]) => parseParts(parts).parts };
 
 /** Returns the beginning of a text as one line, without its marks, and with current names. */
 export function previewOf(x: Text, nameOf: NameOf, length: number): string {

@@ -6,11 +6,12 @@ import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { preview } from "../texts/summary.js";
 import { useLoad } from "../ui/hooks.js";
-import { useSurface } from "../ui/surface.js";
+import { appTakes, useSurface } from "../ui/surface.js";
 import { useChanges } from "./changes.js";
 import { useUnexpired } from "./expiry.js";
+import { firstMedium } from "./files.js";
 import type { MessageProps } from "./props.js";
-import { firstMedium, Thumbnail } from "./thumbnail.js";
+import { Thumbnail } from "./thumbnail.js";
 
 /** The message that `message` answers. It is loaded unless the view has it as `quoted`. */
 export function Quote({ conversation, message, quoted, tabIndex }: MessageProps & { quoted: Shown | undefined }) {
@@ -31,6 +32,8 @@ export function Quote({ conversation, message, quoted, tabIndex }: MessageProps 
     if (event.ctrlKey || event.metaKey || event.shiftKey)
       return;
     event.preventDefault();
+    if (appTakes({ type: "quote", conversation, seq }))
+      return;
     surface.address.go(chatPath(conversation, message.seq), true); // Back then returns to this message.
     surface.navigate(chatPath(conversation, seq));
   };

@@ -6,22 +6,17 @@ import { emojiNamed } from "../emoji/catalog.js";
 import { inBackground } from "../state/background.js";
 import { useSession } from "../state/session.js";
 import { listOf, numeral } from "../texts/format.js";
-import { errorCode } from "../texts/index.js";
 import { attempt } from "../ui/overlays.js";
 import { allowedActions } from "./allowed.js";
 import type { ActiveProps, MessageProps } from "./props.js";
+import { reactOrUndo } from "./requests.js";
 
 const namesInTitle = 20;
 
 export const signOf = (reaction: string) => emojiNamed(reaction) ?? reaction;
 
-export function toggleReaction({ conversation, message: { seq, reacted } }: MessageProps, reaction: string): void {
-  const remove = () => conversation.unreact(seq, reaction);
-  attempt(reacted?.includes(reaction) ? remove() : conversation.react(seq, reaction).catch((error: unknown) => {
-    if (errorCode(error) !== "unchanged") // The user's earlier reaction need not be in the view.
-      throw error;
-    return remove();
-  }));
+export function toggleReaction({ conversation, message }: MessageProps, reaction: string): void {
+  attempt(reactOrUndo(conversation, message, reaction));
 }
 
 /** A button names those who reacted, once the pointer is over it. */

@@ -1,25 +1,18 @@
 import { Fragment, h, type ComponentChildren } from "preact";
 import { useMemo, useState } from "preact/hooks";
 
-import { shownText, textParts, type Content } from "../client.js";
+import type { Content } from "../client.js";
 import { routeOf } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { direction, t } from "../texts/index.js";
 import { copy } from "../ui/clipboard.js";
 import { IconButton } from "../ui/icon.js";
 import { useSurface } from "../ui/surface.js";
-import { cutAtAddresses } from "./bare_links.js";
-import { targetOf } from "./links.js";
+import { isLong, parseText, runsOf } from "./inline.js";
 import type { List, Token, Tokens } from "./markdown.js";
-import { parseParts } from "./mentions.js";
 
-/** A longer text is folded. */
-const [maxLines, maxCharacters] = [60, 5000];
-/** More than a folded text shows. Some texts take the lexer a time that grows with the square of their length. */
-const foldedCharacters = 2000;
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 const leftToRight = new RegExp(String.raw`(?!${rightToLeft.source})\p{L}`, "u");
-const overrides = /[\u202d\u202e]/g;
 
 interface Props {
   text: string;
@@ -35,17 +28,11 @@ interface Props {
 export function RichText({ text, spans, mentions = [], tabIndex, whole }: Props) {
   const { people } = useSession();
   const [unfolded, setUnfolded] = useState(whole);
-  const folded = !unfolded && (text.length > maxCharacters || text.split("\n", maxLines + 1).length > maxLines);
-  const { tokens, cut } = useMemo(() => parseParts(
-    textParts({ text, mention_spans: spans }).map(part => ({ ...part, text: part.text.replace(overrides, "") })),
-    folded ? foldedCharacters : undefined), [text, spans, folded]);
+  const folded = !unfolded && isLong(text);
+  const parsed = useMemo(() => parseText({ text, mention_spans: spans }, folded), [text, spans, folded]);
 
-  const highlighted = (raw: string) => raw.split(/(?<![\w/])@([\w.-]*\w)/).map((part, at) => at % 2 === 0 ? part
-    : mentions.includes(part.toLowerCase()) ? <b>@{part}</b> : `@${part}`);
-  const linked = (raw: string) => cutAtAddresses(raw).map(({ text, href }) =>
-    href && targetOf(href) ? <Link link={{ href, text }} tabIndex={tabIndex} /> : highlighted(text));
-  const words = (raw: string) =>
-    cut(raw).map(part => part.user ? <b><bdi>{shownText(part, people.nameOf)}</bdi></b> : linked(part.text));
+  const words = (raw: string) => runsOf(raw, parsed, mentions, people.nameOf).map(({ text, href, isMention }) =>
+    href ? <Link link={{ href, text }} tabIndex={tabIndex} /> : isMention ? <b><bdi>{text}</bdi></b> : text);
   const draw = (all: object[]): ComponentChildren => (all as Token[]).map(token => {
     switch (token.type) {
       case "space": return null;
@@ -72,7 +59,7 @@ export function RichText({ text, spans, mentions = [], tabIndex, whole }: Props)
   const opposesLayout = (direction() === "rtl" ? leftToRight : rightToLeft).test(text);
   return <>
     <div class={`text${opposesLayout ? " bidi" : ""}${folded ? " folded" : ""}`} dir="auto">
-      {draw(tokens)}
+      {draw(parsed.tokens)}
     </div>
     {folded && <button class="link" tabIndex={tabIndex} onClick={() => setUnfolded(true)}>{t("showMore")}</button>}
   </>;

@@ -5,6 +5,7 @@ import type { Shown } from "../client.js";
 import { Avatar, hueOf } from "../people/avatar.js";
 import { opensCard } from "../people/card.js";
 import { handleOf } from "../people/names.js";
+import { roleLabel } from "../people/role_label.js";
 import type { Room } from "../state/room.js";
 import { openThread } from "../state/route.js";
 import { useSession, type Task } from "../state/session.js";
@@ -18,7 +19,8 @@ import { below, contextMenu, pointOf, type Point } from "../ui/menu.js";
 import { Replaceable } from "../ui/replaceable.js";
 import { useSurface } from "../ui/surface.js";
 import { HoverBar, openMessageMenu } from "./actions.js";
-import { Bubble, Refusal, RefusedChange, stateText } from "./bubble.js";
+import { Bubble, Refusal, RefusedChange } from "./bubble.js";
+import { stateText } from "./delivery.js";
 import { Reactions } from "./reactions.js";
 
 interface Props {
@@ -51,17 +53,24 @@ export class MessageRow extends Component<Props> {
   }
 }
 
-export function Author({ user, tabIndex = -1 }: { user: string; tabIndex?: number }) {
+export function Author({ user, room, time, tabIndex = -1 }:
+  { user: string; room?: Room; time?: number; tabIndex?: number }) {
+  const session = useSession();
+  const { isForVisitor, messageStyle } = useSurface();
+  const role = messageStyle !== "bubbles" && roleLabel(session, room, user);
   return (
-    <button class="author" style={hueOf(user)} title={handleOf(user)} tabIndex={tabIndex} onClick={opensCard(user)}
-      disabled={useSurface().isForVisitor}>
-      <Avatar user={user} /><bdi>{useSession().people.nameOf(user)}</bdi>
+    <button class="author" style={hueOf(user)} title={handleOf(user)} tabIndex={tabIndex}
+      onClick={opensCard(user, room)} disabled={isForVisitor}>
+      <Avatar user={user} /><bdi>{session.people.nameOf(user)}</bdi>
+      {role && <span class="role">{role}</span>}
+      {messageStyle === "flat" && time && <time aria-hidden="true">{clock(time)}</time>}
     </button>
   );
 }
 
 function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThread, setFocused, begin }: Props) {
   const session = useSession();
+  const inBubbles = useSurface().messageStyle === "bubbles";
   const { chat, people } = session;
   const { nameOf } = people;
   const [unfolded, setUnfolded] = useState(false);
@@ -94,7 +103,7 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
   const own = sender === chat.user;
   const said = message.type === "message" && message;
   const mention = said && (said.mentions?.includes(chat.user) || (said.mention_all && !own));
-  const flags = { own, grouped, marked, waiting: message.waiting, mention };
+  const flags = { own: own && inBubbles, grouped, marked, waiting: message.waiting, mention };
   const openMenu = (at: Point) => said && openMessageMenu(at, { session, room, message: said, inThread, begin });
   const { replies = 0 } = message as { replies?: number };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -106,7 +115,8 @@ function Row({ room, message, quoted, grouped, marked, focused, isTabStop, inThr
   const tabIndex = focused ? 0 : -1; // Links and buttons are stops only while the focus is in their message.
   const label = `${t("authorAndText", own ? t("you") : nameOf(sender), text)}, ${stateText(message)}`;
   const frame = <>
-    {!grouped && !own && !conversation.peer && <Author user={sender} tabIndex={tabIndex} />}
+    {!grouped && (!inBubbles || (!own && !conversation.peer))
+      && <Author user={sender} room={room} time={message.time} tabIndex={tabIndex} />}
     <div class="bubble-line">
       {said ? <Bubble room={room} conversation={conversation} message={said} quoted={quoted} inThread={inThread}
         tabIndex={tabIndex} />

@@ -5,12 +5,17 @@ import type { FileRef, Thumbnail } from "../client.js";
 import { useSession } from "../state/session.js";
 import { reworded } from "../texts/index.js";
 
-/** Returns the `wanted` of a sealed file: 1 once its element has been on the screen, and 0 before. */
+/** Whether a file has to be fetched into a blob: it is sealed, or its link works only with a viewer token. */
+export const useIsFetched = (file: FileRef | Thumbnail | undefined): boolean =>
+  useSession().chat.isViewer || !!file?.key;
+
+/** Returns the `wanted` of such a file: 1 once its element has been on the screen, and 0 before. */
 export function useWantedOnScreen(file: FileRef | Thumbnail, element: RefObject<Element>): number {
   const [wanted, setWanted] = useState(0);
+  const isFetched = useIsFetched(file);
   useEffect(() => {
     const observer = new IntersectionObserver(seen => seen.some(x => x.isIntersecting) && setWanted(1));
-    if (file.key)
+    if (isFetched)
       observer.observe(element.current!);
     return () => observer.disconnect();
   }, []);
@@ -24,9 +29,10 @@ export function useWantedOnScreen(file: FileRef | Thumbnail, element: RefObject<
  */
 export function useSource(file: FileRef | Thumbnail | undefined, wanted: number): { url?: string; error?: unknown } {
   const { chat, online } = useSession();
+  const isFetched = useIsFetched(file);
   const [result, setResult] = useState<{ url?: string; error?: unknown }>({});
   useEffect(() => {
-    if (!wanted || !file?.key || !file.url || result.url)
+    if (!wanted || !isFetched || !file?.url || result.url)
       return;
     const controller = new AbortController();
     const { signal } = controller;
@@ -37,5 +43,5 @@ export function useSource(file: FileRef | Thumbnail | undefined, wanted: number)
     return () => controller.abort();
   }, [wanted, !file?.url, online]);
   useEffect(() => () => URL.revokeObjectURL(result.url ?? ""), [result.url]);
-  return file?.key ? result : { url: file?.url && chat.link(file.url) };
+  return isFetched ? result : { url: file?.url && chat.link(file.url) };
 }

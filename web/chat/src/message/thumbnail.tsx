@@ -3,18 +3,12 @@
 import { h } from "preact";
 import { useRef } from "preact/hooks";
 
-import type { FileRef, Message } from "../client.js";
+import type { FileRef } from "../client.js";
 import { useFailedLoads } from "../state/failed_loads.js";
 import { Icon } from "../ui/icon.js";
 import { isPicture, previewUrl } from "../ui/pictures.js";
-import { filesOf, maxUnaskedBytes } from "./attachment.js";
+import { maxUnaskedBytes } from "./files.js";
 import { useSource, useWantedOnScreen } from "./source.js";
-
-export const isMedium = ({ type }: FileRef): boolean => /^(image|video)\//.test(type);
-
-export function firstMedium(message: Message | undefined): FileRef | undefined {
-  return message?.type === "message" ? filesOf(message).find(isMedium) : undefined;
-}
 
 /** Shows the tiny preview that the message itself has, or an icon. Only a `sharp` one loads a file. */
 export function Thumbnail({ file, sharp }: { file: FileRef; sharp?: boolean }) {

@@ -16,7 +16,7 @@ import { useStore } from "../ui/hooks.js";
 import { Icon, IconButton } from "../ui/icon.js";
 import { Toast } from "../ui/overlays.js";
 import { useSurface } from "../ui/surface.js";
-import { filesOf, showsAsPicture } from "./attachment.js";
+import { galleryOf } from "./files.js";
 import { previewOf } from "./mentions.js";
 import { useSource } from "./source.js";
 
@@ -29,10 +29,7 @@ export function Viewer({ view, message, index }: ViewerProps) {
   useBackButton();
   const inView = useStore(view);
   const wasInView = useRef(inView.some(item => item.key === message.key)).current; // A thread's root is not.
-  const pictures = (wasInView ? inView : [message, ...inView]).filter(item => item.type === "message")
-    .filter(item => item.key === message.key || !people.isBlocked(item.sender))
-    .flatMap(item => filesOf(item).map((file, at) => ({ item, file, key: `${item.key} ${at}` })))
-    .filter(({ file }) => showsAsPicture(file) && file.url);
+  const pictures = galleryOf(wasInView ? inView : [message, ...inView], message.key, user => people.isBlocked(user));
   const [key, setKey] = useState(`${message.key} ${index}`);
   const [zoom, setZoom] = useState(1);
   const at = pictures.findIndex(picture => picture.key === key);

@@ -5,8 +5,9 @@ import type { FileRef } from "../client.js";
 import { minutesAndSeconds } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { IconButton } from "../ui/icon.js";
+import { useIsFetched } from "./source.js";
+import { barHeights } from "./waveform.js";
 
-const flat = "20".repeat(48);
 let lastPlayed: HTMLAudioElement | undefined;
 
 /** `heights` and `played` are from 0 to 1. */
@@ -28,7 +29,7 @@ export function VoiceNote({ file, url, load, tabIndex, onError }:
   const [playing, setPlaying] = useState(false);
   const [ms, setMs] = useState(0);
   const length = file.duration_ms!;
-  const heights = (file.waveform || flat).match(/../g)!.map(byte => parseInt(byte, 16) / 255);
+  const heights = barHeights(file);
   const toggle = () =>
     !url ? load?.() : playing ? audio.current!.pause() : audio.current!.play().catch(() => undefined);
   const onPlay = () => {
@@ -39,7 +40,7 @@ export function VoiceNote({ file, url, load, tabIndex, onError }:
   };
   return (
     <div class="voice-note">
-      <audio ref={audio} src={url} preload="none" autoplay={Boolean(file.key)} onPlay={onPlay} onError={onError}
+      <audio ref={audio} src={url} preload="none" autoplay={useIsFetched(file)} onPlay={onPlay} onError={onError}
         onPause={() => setPlaying(false)}
         onTimeUpdate={({ currentTarget: { currentTime, ended } }) => setMs(ended ? 0 : currentTime * 1000)} />
       <IconButton icon={playing ? "pause" : "play"} label={t(playing ? "pause" : "play")} tabIndex={tabIndex}

@@ -3,13 +3,13 @@
 import { createContext, type FunctionComponent } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { Content, Conversation, Reason, Said, Shown, View } from "../client.js";
+import type { Content, Conversation, Reason, Said, Shown } from "../client.js";
 import type { ActiveProps, MessageProps } from "../message/props.js";
 import type { Encryption } from "../sealed/hooks.js";
 import type { Room } from "../state/room.js";
 
 export interface ViewerProps {
-  view: View;
+  view: { get: () => readonly Shown[]; subscribe: (listener: (all: readonly Shown[]) => void) => () => void };
   message: Shown & Said;
   /** The place of the first picture among the files of `message`. */
   index: number;
@@ -50,6 +50,7 @@ export interface ReportProps {
 /** Dialogs that few users open, and that need a connection. */
 export interface Dialogs {
   AddContact: FunctionComponent<{ name?: string }>;
+  Ban: FunctionComponent<{ room: Room; names: string[] }>;
   ReactionRemover: FunctionComponent<MessageProps>;
   Reactors: FunctionComponent<MessageProps>;
   Readers: FunctionComponent<MessageProps>;
@@ -71,6 +72,7 @@ export interface Parts {
   }>;
   room(): Promise<{
     Join: FunctionComponent<{ id: string; code?: string }>;
+    RoomBrowser: FunctionComponent;
     RoomDetails: FunctionComponent<{ room: Room }>;
   }>;
   viewer(): Promise<{ Viewer: FunctionComponent<ViewerProps> }>;

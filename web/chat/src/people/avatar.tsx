@@ -5,21 +5,19 @@ import { useFailedLoads } from "../state/failed_loads.js";
 import { useSession } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { Replaceable } from "../ui/replaceable.js";
+import { useSurface } from "../ui/surface.js";
+import { hueFor, initial } from "./initials.js";
+import { linkedAvatar } from "./linked_avatar.js";
 import { handleOf } from "./names.js";
 
-/** The same name always gets the same colour. */
-export function hueOf(name: string) {
-  return { "--hue": [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 7) * 47 % 360 };
-}
-
-const initial = (title: string) => [...title][0]?.toUpperCase();
+export const hueOf = (name: string) => ({ "--hue": hueFor(name) });
 
 /** Covers the initial, unless it fails to load. */
 function Picture({ url }: { url: string | undefined }) {
   const { chat, pictures } = useSession();
   const [failed, addFailed] = useFailedLoads();
-  return url && !failed.includes(url) ? <img key={url} src={chat.link(url)} alt=""
-    onLoad={() => pictures.keep(chat.link(url))} onError={() => addFailed(url)} /> : null;
+  return url && !failed.includes(url) ? <img key={url} src={chat.link(url)} alt="" referrerPolicy="no-referrer"
+    onLoad={() => url.startsWith("/") && pictures.keep(chat.link(url))} onError={() => addFailed(url)} /> : null;
 }
 
 function Face({ user, title, url }: { user?: string; title: string; url: string | undefined }) {
@@ -34,10 +32,14 @@ function Face({ user, title, url }: { user?: string; title: string; url: string 
 
 export function Avatar({ user, withPresence = false }: { user: string; withPresence?: boolean }) {
   const { people } = useSession();
+  const { host } = useSurface();
+  const profile = people.profile(user);
   const state = withPresence && people.presence.get(user)?.state;
+  // The Content-Security-Policy of the node's own page allows no other hosts.
+  const linked = host && linkedAvatar(profile, host.getAttribute("avatar-origins")?.split(","));
   return (
     <span class="avatar" style={hueOf(user)}>
-      <Face user={user} title={people.nameOf(user)} url={people.profile(user)?.avatar_url} />
+      <Face user={user} title={people.nameOf(user)} url={profile?.avatar_url ?? linked} />
       {state && state !== "offline" && <i class={state} role="img" aria-label={t(state)} />}
     </span>
   );

@@ -1,10 +1,9 @@
 import { h } from "preact";
 import { useEffect } from "preact/hooks";
 
-import type { Presence } from "../client.js";
 import { inBackground } from "../state/background.js";
+import type { Room } from "../state/room.js";
 import { useSession } from "../state/session.js";
-import { dateAndTime } from "../texts/format.js";
 import { t } from "../texts/index.js";
 import { Button } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
@@ -13,29 +12,25 @@ import { openOverlay, useClose } from "../ui/overlays.js";
 import { appTakes } from "../ui/surface.js";
 import { Avatar } from "./avatar.js";
 import { contactItems, mayWriteTo, opensChats, writeTo } from "./contacts.js";
+import { moderationItems } from "./moderation.js";
 import { deletedName, handleOf } from "./names.js";
+import { describePresence } from "./presence.js";
 
-/** Returns a handler of clicks. */
-export const opensCard = (user: string) => (event: Event): void => {
+/** Returns a handler of clicks. `room` is the one in which the user has written. */
+export const opensCard = (user: string, room?: Room) => (event: Event): void => {
   const at = pointOf(event);
   if (user !== deletedName && !appTakes({ type: "person", user }))
-    openOverlay(() => <Card at={at} user={user} />);
+    openOverlay(() => <Card at={at} user={user} room={room} />);
 };
 
-/** Users who hide their presence look offline without a time, so that case shows nothing. */
-export function describePresence(presence: Presence | undefined): string {
-  if (presence && presence.state !== "offline")
-    return t(presence.state);
-  return presence?.last_seen ? t("lastSeen", dateAndTime(presence.last_seen)) : "";
-}
-
-function Card({ at, user }: { at: Point; user: string }) {
+function Card({ at, user, room }: { at: Point; user: string; room?: Room }) {
   const session = useSession();
   const { chat, people } = session;
   const close = useClose();
   useEffect(() => inBackground(people.reloadProfile(user)), []);
   const relation = user === chat.user ? "you" : people.profile(user)?.service ? "service"
     : people.isBlocked(user) ? "group_blocked" : people.isStranger(user) ? "notContact" : "isContact";
+  const items = [...contactItems(session, user), ...room ? moderationItems(at, room, user) : []];
   return (
     <Popover at={at} kind="profile-card" label={people.nameOf(user)}>
       <div class="stack">
@@ -50,7 +45,7 @@ function Card({ at, user }: { at: Point; user: string }) {
         {user !== chat.user && opensChats() && mayWriteTo(session, user)
           && <Button kind="primary" icon="chat" label={t("sendMessage")} action={() => writeTo(chat, user)} />}
         <div class="actions">
-          {contactItems(session, user).filter(item => item !== false).map(([icon, label, action]) =>
+          {items.filter(item => item !== false).map(([icon, label, action]) =>
             <button key={label} onClick={() => { close(); action(); }}><Icon name={icon!} />{label}</button>)}
         </div>
       </div>

@@ -15,7 +15,7 @@ export function openBan(room: Room, names: string[]): void {
   openOverlay(() => <Ban room={room} names={names} />);
 }
 
-function Ban({ room, names }: { room: Room; names: string[] }) {
+export function Ban({ room, names }: { room: Room; names: string[] }) {
   const { people } = useSession();
   const close = useClose();
   const submit = async (value: FormValue) => {

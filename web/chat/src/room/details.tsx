@@ -3,7 +3,7 @@ import { Fragment, h } from "preact";
 import { RichText } from "../message/rich_text.js";
 import { onDemand } from "../parts/on_demand.js";
 import type { Room } from "../state/room.js";
-import { absoluteLink } from "../state/route.js";
+import { linkTo } from "../state/route.js";
 import { useSession } from "../state/session.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, Tabs } from "../ui/controls.js";
@@ -46,7 +46,7 @@ function Overview({ room }: { room: Room }) {
     {announcement && <div class="notice"><RichText text={announcement} /></div>}
     {details && <Ownership room={room} />}
     {details && details.access !== "closed" && <Button icon="link" label={t("copyLink")}
-      action={() => copy(absoluteLink(room.chat, `#join/${conversation.id}`))} />}
+      action={() => copy(linkTo(room.chat, { type: "room", conversation })!)} />}
     {room.asking.length > 0 && <Requests room={room} />}
     <Invitations room={room} />
     {details && <Members room={room} />}

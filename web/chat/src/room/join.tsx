@@ -25,10 +25,13 @@ export function Join({ id, code }: { id: string; code?: string }) {
   const room = chat.conversation(id);
   const { value: preview, error } = useLoad(async () => code ? room.look(code) : undefined, [online]);
   const isMember = outcome === "joined" || room.info?.last_seq === 0;
+  const { value: about } =
+    useLoad(async () => code || room.watchError || !chat.state.channels ? undefined : room.loadAbout(), [online]);
+  const canShow = isMember || about?.watchable;
   useLayoutEffect(() => {
-    if (isMember)
+    if (canShow)
       surface.navigate(chatPath(room), true);
-  }, [isMember]);
+  }, [canShow]);
   const join = () => joinRoom(chat, id, code).then(setOutcome, (refusal: Error) => {
     setReason(reasonOfBan(refusal));
     throw refusal;

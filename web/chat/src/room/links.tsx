@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import type { RoomLink } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
 import type { Room } from "../state/room.js";
-import { absoluteLink } from "../state/route.js";
+import { linkTo } from "../state/route.js";
 import { dateAndTime, duration, numeral } from "../texts/format.js";
 import { copy } from "../ui/clipboard.js";
 import { Button, LongList, Select } from "../ui/controls.js";
@@ -34,7 +34,7 @@ export function Links({ room }: { room: Room }) {
       {links.some(({ link }) => link === made?.link) && <>
         <p class="notice">{t("linkMade")}</p>
         <Button icon="link" label={t("copyLink")}
-          action={() => copy(absoluteLink(room.chat, `#enter/${conversation.id}/${made!.code}`))} />
+          action={() => copy(linkTo(room.chat, { type: "invitation", conversation, code: made!.code! })!)} />
       </>}
     </div>
     <ErrorLine error={error} />

@@ -1,22 +1,26 @@
 import { Fragment, h } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 
 import { isMuted, type Conversation, type Member, type Permission } from "../client.js";
 import { PersonRow } from "../people/avatar.js";
 import { contactItems, mayWriteTo, opensChats, writeTo } from "../people/contacts.js";
 import { PeopleField, pickedNames } from "../people/picker.js";
+import { inBackground } from "../state/background.js";
 import { rankOf, type Room } from "../state/room.js";
 import { useSession, type Session } from "../state/session.js";
 import { dateAndTime } from "../texts/format.js";
 import { Button, LongList, matches, SearchBox } from "../ui/controls.js";
 import { confirmAction } from "../ui/dialog.js";
 import { Form } from "../ui/form.js";
+import { useSettled } from "../ui/hooks.js";
 import { IconButton } from "../ui/icon.js";
 import { openMenu, openMuteMenu, pointOf, type MenuItem, type Point } from "../ui/menu.js";
 import { attempt } from "../ui/overlays.js";
 import { openBan } from "./bans.js";
 import { mayOutrank } from "./ranks.js";
 import { t } from "./texts.js";
+
+const foundAtOnce = 50;
 
 function change(room: Room, name: string, what: Parameters<Conversation["changeMembers"]>[1]): void {
   attempt(room.conversation.changeMembers([name], what));
@@ -38,7 +42,11 @@ export function Members({ room }: { room: Room }) {
   const { chat, people } = session;
   const [filter, setFilter] = useState("");
   const { total } = room.details!;
-  const members = room.members.filter(({ name }) => matches(filter, name, people.cachedName(name)))
+  const prefix = useSettled(filter.trim());
+  useLayoutEffect(() => room.showMembers(), []);
+  useEffect(() => prefix ? inBackground(room.searchMembers(prefix, foundAtOnce)) : undefined, [prefix]);
+  const found = prefix ? room.found.filter(x => !room.members.some(y => y.name === x.name)) : [];
+  const members = [...room.members, ...found].filter(({ name }) => matches(filter, name, people.cachedName(name)))
     .sort((a, b) => rankOf(b) - rankOf(a) || a.name.localeCompare(b.name));
   const noteOf = (member: Member) =>
     [member.app_role ?? (rankOf(member) > 0 && t(`role_${member.role}`)), isMuted(member) && t("mutedMember")]
@@ -46,7 +54,9 @@ export function Members({ room }: { room: Room }) {
   return <>
     <h3>{t("memberCount", total)}</h3>
     <SearchBox label={t("searchMembers")} value={filter} change={setFilter} />
-    <LongList items={members} loadMore={room.members.length < total && (() => attempt(room.loadAllMembers()))}
+    <LongList items={members}
+      loadMore={!filter.trim() && room.hasFirstMembers && room.members.length < total
+        && (() => attempt(room.loadAllMembers()))}
       row={member =>
         <PersonRow key={member.name} user={member.name} note={noteOf(member)}>
           {member.name !== chat.user && <IconButton icon="more" label={t("actionsFor", people.labelOf(member.name))}

@@ -1,4 +1,5 @@
-import { rankOf, type Room } from "../state/room.js";
+import { rankOf, type Room } from "../client.js";
+import { deletedName } from "../people/names.js";
 
 /**
  * Whether the user may be above a member, as acting on that member requires. Nodes do not report the rank of an app's
@@ -10,4 +11,9 @@ export function mayOutrank({ me, members }: Room, name: string): boolean {
     return true;
   return (me.app_role ?? other.app_role) ? other.role !== "owner" && me.app_role !== other.app_role
     : rankOf(me) > rankOf(other);
+}
+
+/** Whether the user may moderate this author, given the permission for the act. */
+export function mayActOn(room: Room, author: string): boolean {
+  return author !== room.chat.user && !room.conversation.peer && author !== deletedName && mayOutrank(room, author);
 }

@@ -28,7 +28,7 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
   const [lines, setLines] = useState<{ text: string; expires?: number }[]>([]);
   const shown = useUnexpired(lines);
   const announced = useRef<unknown>();
-  useLayoutEffect(() => chat.on("message", message => {
+  const announce = (message: Said) => {
     const { sender, seq, expires } = message;
     const conversation = chat.conversation(message.conversation);
     const { info, peer, title } = conversation;
@@ -52,7 +52,10 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
       setLines(before => [...before, { text: t("authorAndText", author, text), expires }].slice(-linesKept));
       alert?.({ author, text, conversation, seq, inSight });
     });
-  }), [open]);
+  };
+  useLayoutEffect(() => chat.on("message", announce), [open]);
+  useLayoutEffect(() => open?.on("watched", messages =>
+    surface.attended && messages.slice(-linesKept).forEach(x => x.type === "message" && announce(x))), [open]);
   useLayoutEffect(() => chat.on("removed", () => setLines([])), []); // A line may be of that conversation.
   return (
     <div class="offscreen" role="log" aria-live="polite">{shown.map(line => <p key={line}>{line.text}</p>)}</div>

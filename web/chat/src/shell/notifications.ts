@@ -3,7 +3,7 @@
 import { isAttended } from "../state/attention.js";
 import { preferences, setPreference } from "../state/preferences.js";
 import { pageError } from "../texts/index.js";
-import { icons } from "../ui/icon.js";
+import { icons } from "../ui/icon_paths.js";
 
 export function showUnreadInTitle(count: number): void {
   document.title = count > 0 ? `(${count}) Parley` : "Parley";

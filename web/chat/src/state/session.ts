@@ -101,8 +101,8 @@ export class Session {
   }
 
   /** Polls, scheduled messages and the list of files need a node that stores the messages and can read them. */
-  takesAdditions({ info, sealed }: Conversation): boolean {
-    return this.hasAdditions && !sealed && info?.kind !== "live";
+  takesAdditions({ info, sealed, isOnlyWatched }: Conversation): boolean {
+    return this.hasAdditions && !sealed && !isOnlyWatched && info?.kind !== "live";
   }
 
   canSearch(conversation: Conversation): boolean {

@@ -272,6 +272,20 @@ export const ar: Partial<Texts> = {
   announcement: "إعلان",
   sharedMedia: "الوسائط",
   members: "الأعضاء",
+  onlyWatching: "لست عضوًا في هذه الغرفة.",
+  viewerCount: {
+    one: "مشاهد واحد",
+    two: "مشاهدان",
+    few: "{0} مشاهدين",
+    many: "{0} مشاهدًا",
+    other: "{0} مشاهد",
+  },
+  fellBehind: "تأخر الاتصال هنا، لذلك وصلت هذه الرسائل متأخرة.",
+  muteAuthor: "كتم الكاتب…",
+  authorMuted: "تم كتم الكاتب.",
+  banAuthor: "منع الكاتب…",
+  browseRooms: "تصفح الغرف",
+  noOpenRooms: "لا توجد غرف مفتوحة.",
   memberCount: {
     one: "عضو واحد",
     two: "عضوان",
@@ -800,4 +814,9 @@ export const ar: Partial<Texts> = {
   deleteOldWarning: "تُحذف الرسائل التي تتجاوز هذا الحد لدى الجميع، الآن ومستقبلًا.",
   dissolve: "حلّ الغرفة",
   dissolveWarning: "لن يتمكن أحد من الكتابة هنا أو الانضمام مجددًا. لا يمكن التراجع.",
+
+  // React Native
+  camera: "الكاميرا",
+  goBack: "رجوع",
+  needsPermission: "اسمح بذلك في إعدادات هاتفك.",
 };

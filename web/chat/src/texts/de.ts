@@ -235,6 +235,14 @@ export const de: Partial<Texts> = {
   announcement: "Ankündigung",
   sharedMedia: "Medien",
   members: "Mitglieder",
+  onlyWatching: "Du bist kein Mitglied dieses Raums.",
+  viewerCount: { one: "{0} Zuschauer", other: "{0} Zuschauer" },
+  fellBehind: "Die Verbindung kam hier nicht nach, daher kamen diese Nachrichten verspätet.",
+  muteAuthor: "Verfasser stummschalten…",
+  authorMuted: "Der Verfasser ist stummgeschaltet.",
+  banAuthor: "Verfasser sperren…",
+  browseRooms: "Räume entdecken",
+  noOpenRooms: "Es gibt keine offenen Räume.",
   memberCount: { one: "{0} Mitglied", other: "{0} Mitglieder" },
   invite: "Einladen",
   invited: "Eingeladen",
@@ -755,4 +763,9 @@ export const de: Partial<Texts> = {
   deleteOldWarning: "Nachrichten jenseits dieser Grenze werden für alle gelöscht, jetzt und künftig.",
   dissolve: "Raum auflösen",
   dissolveWarning: "Niemand kann hier mehr schreiben oder beitreten. Das lässt sich nicht rückgängig machen.",
+
+  // React Native
+  camera: "Kamera",
+  goBack: "Zurück",
+  needsPermission: "Erlaube das in den Einstellungen deines Telefons.",
 };

@@ -3,6 +3,7 @@
 import { enLines, type Plural } from "../../../client/src/internal.js";
 import type { enAdditions } from "./en_additions.js";
 import type { enEncryption } from "./en_encryption.js";
+import type { enNative } from "./en_native.js";
 import type { enPage } from "./en_page.js";
 import type { enRoom } from "./en_room.js";
 import type { enVisitor } from "./en_visitor.js";
@@ -230,6 +231,13 @@ export const en = {
   announcement: "Announcement",
   sharedMedia: "Media",
   members: "Members",
+  onlyWatching: "You are not a member of this room.",
+  viewerCount: { one: "{0} viewer", other: "{0} viewers" },
+  fellBehind: "The connection fell behind here, so these messages came late.",
+  muteAuthor: "Mute the author…",
+  authorMuted: "The author is muted.",
+  banAuthor: "Ban the author…",
+  browseRooms: "Browse rooms",
   memberCount: { one: "{0} member", other: "{0} members" },
   invite: "Invite",
   invited: "Invited",
@@ -406,6 +414,7 @@ export const en = {
 export type TextKey = keyof typeof en;
 /** A translation has the texts of all English files. */
 export type Texts = Record<
-  keyof (typeof en & typeof enEncryption & typeof enAdditions & typeof enPage & typeof enRoom & typeof enVisitor),
+  keyof (typeof en & typeof enEncryption & typeof enAdditions & typeof enPage & typeof enRoom & typeof enVisitor
+    & typeof enNative),
   string | Plural
 >;

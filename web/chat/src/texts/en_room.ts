@@ -2,6 +2,7 @@
 
 export const enRoom = {
   membersHidden: "The members of this room are not listed.",
+  noOpenRooms: "There are no open rooms.",
   searchMembers: "Search members",
   inviteByName: "Invite people",
   leaveRoom: "Leave room",

@@ -235,6 +235,14 @@ export const es: Partial<Texts> = {
   announcement: "Anuncio",
   sharedMedia: "Multimedia",
   members: "Miembros",
+  onlyWatching: "No eres miembro de esta sala.",
+  viewerCount: { one: "{0} espectador", other: "{0} espectadores" },
+  fellBehind: "La conexión se retrasó aquí, por eso estos mensajes llegaron tarde.",
+  muteAuthor: "Silenciar al autor…",
+  authorMuted: "El autor está silenciado.",
+  banAuthor: "Vetar al autor…",
+  browseRooms: "Explorar salas",
+  noOpenRooms: "No hay salas abiertas.",
   memberCount: { one: "{0} miembro", other: "{0} miembros" },
   invite: "Invitar",
   invited: "Invitados",
@@ -746,4 +754,9 @@ export const es: Partial<Texts> = {
   deleteOldWarning: "Los mensajes que superen este límite se eliminan para todos, ahora y en adelante.",
   dissolve: "Disolver la sala",
   dissolveWarning: "Nadie podrá escribir aquí ni volver a unirse. No se puede deshacer.",
+
+  // React Native
+  camera: "Cámara",
+  goBack: "Atrás",
+  needsPermission: "Permítelo en los ajustes de tu teléfono.",
 };

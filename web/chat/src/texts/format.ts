@@ -45,7 +45,10 @@ export function shortTime(time: number): string {
 export const sizeOfFile = ({ size, key }: { size: number; key?: string }): string =>
   fileSize(key ? Math.max(0, size - 16 * Math.ceil(size / 65_552)) : size);
 
+/** Hermes on iOS converts units, so there sizes get international symbols. */
 export function fileSize(bytes: number): string {
+  if (inUnits("en", 1000, { kilobyte: 1000 }, "short") !== "1 kB")
+    return bytes < 1e6 ? `${numeral(Math.ceil(bytes / 1e3))} kB` : `${numeral(Math.round(bytes / 1e5) / 10)} MB`;
   return inUnits(locale(), bytes, { gigabyte: 1e9, megabyte: 1e6, kilobyte: 1e3, byte: 1 },
     bytes < 1e3 ? "long" : "short");
 }

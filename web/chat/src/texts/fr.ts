@@ -235,6 +235,14 @@ export const fr: Partial<Texts> = {
   announcement: "Annonce",
   sharedMedia: "Médias",
   members: "Membres",
+  onlyWatching: "Vous n’êtes pas membre de ce salon.",
+  viewerCount: { one: "{0} spectateur", other: "{0} spectateurs" },
+  fellBehind: "La connexion a pris du retard ici, ces messages sont donc arrivés plus tard.",
+  muteAuthor: "Mettre l’auteur en sourdine…",
+  authorMuted: "L’auteur est en sourdine.",
+  banAuthor: "Bannir l’auteur…",
+  browseRooms: "Parcourir les salons",
+  noOpenRooms: "Il n’y a aucun salon ouvert.",
   memberCount: { one: "{0} membre", other: "{0} membres" },
   invite: "Inviter",
   invited: "Invités",
@@ -753,4 +761,9 @@ export const fr: Partial<Texts> = {
   deleteOldWarning: "Les messages au-delà de cette limite sont supprimés pour tous, maintenant et à l’avenir.",
   dissolve: "Dissoudre le salon",
   dissolveWarning: "Plus personne ne pourra y écrire ni y entrer. Cette action est irréversible.",
+
+  // React Native
+  camera: "Appareil photo",
+  goBack: "Retour",
+  needsPermission: "Autorisez-le dans les réglages de votre téléphone.",
 };

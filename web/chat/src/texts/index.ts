@@ -24,7 +24,7 @@ let loads = 0;
 export async function setLanguage(wanted: string): Promise<void> {
   chosen = wanted;
   const [version, apps] = [++loads, [...appTexts.values()]];
-  const tag = chooseLocale(chosen, navigator.languages, apps);
+  const tag = chooseLocale(chosen, globalThis.navigator?.languages ?? [], apps);
   const catalogs = await loadCatalogs(tag, apps).catch(() => undefined);
   if (catalogs && version === loads)
     current = { tag, catalogs, version };
@@ -54,8 +54,12 @@ export function textsVersion(): number {
   return current.version;
 }
 
+/** React Native may lack `Intl.Locale`. */
 export function direction(): "ltr" | "rtl" {
-  return /^(Adlm|Arab|Hebr|Nkoo|Rohg|Syrc|Thaa)$/.test(new Intl.Locale(locale()).maximize().script!) ? "rtl" : "ltr";
+  const isRtl = Intl.Locale
+    ? /^(Adlm|Arab|Hebr|Nkoo|Rohg|Syrc|Thaa)$/.test(new Intl.Locale(locale()).maximize().script!)
+    : /^(ar|ckb|dv|fa|he|ps|sd|ug|ur|yi)\b/.test(locale());
+  return isRtl ? "rtl" : "ltr";
 }
 
 /** Puts the values in the places {0}, {1} and so on. The first value selects the plural form. */
@@ -80,17 +84,19 @@ export function errorCode(error: unknown): string {
   return typeof code === "string" ? code : "";
 }
 
+const nodesRefusals = ["this is not allowed here", "the text has a word that is not allowed here"];
+
 /** The node's own texts are English, so errors are translated by code. */
 export function errorText(error: unknown): string {
   const code = errorCode(error);
   const key = `error_${code}`;
   const { retryAfterMs, retry_after_ms } = (error ?? {}) as { retryAfterMs?: number; retry_after_ms?: number };
   const minutes = Math.ceil((retryAfterMs ?? retry_after_ms ?? 0) / 60_000);
-  if (code === "too_fast" && minutes > 1)
+  if (code === "too_fast" && minutes > 1 && Intl.RelativeTimeFormat)
     return t("tryAgainLater", new Intl.RelativeTimeFormat(locale())
       .format(minutes > 90 ? Math.ceil(minutes / 60) : minutes, minutes > 90 ? "hour" : "minute"));
   const { text, message = text } = (error ?? {}) as { text?: string; message?: string };
-  if (code === "refused" && message && message !== "this is not allowed here") // The operator's own words.
+  if (code === "refused" && message && !nodesRefusals.includes(message)) // The operator's own words.
     return message;
   if (code === "restored" && message) // A revision was refused, and the user is still signed in.
     return t("restored");

@@ -235,6 +235,14 @@ export const ja: Partial<Texts> = {
   announcement: "お知らせ",
   sharedMedia: "メディア",
   members: "メンバー",
+  onlyWatching: "このルームのメンバーではありません。",
+  viewerCount: "視聴者 {0}人",
+  fellBehind: "ここで接続が遅れたため、メッセージが遅れて届きました。",
+  muteAuthor: "投稿者をミュート…",
+  authorMuted: "投稿者をミュートしました。",
+  banAuthor: "投稿者を参加禁止にする…",
+  browseRooms: "ルームを探す",
+  noOpenRooms: "公開ルームはありません。",
   memberCount: "メンバー {0}人",
   invite: "招待する",
   invited: "招待中",
@@ -717,4 +725,9 @@ export const ja: Partial<Texts> = {
   deleteOldWarning: "上限を超えたメッセージは、今後も含めて全員から削除されます。",
   dissolve: "ルームを解散",
   dissolveWarning: "誰も投稿や参加ができなくなります。元に戻すことはできません。",
+
+  // React Native
+  camera: "カメラ",
+  goBack: "戻る",
+  needsPermission: "スマートフォンの設定で許可してください。",
 };

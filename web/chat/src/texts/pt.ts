@@ -235,6 +235,14 @@ export const pt: Partial<Texts> = {
   announcement: "Aviso",
   sharedMedia: "Mídia",
   members: "Membros",
+  onlyWatching: "Você não é membro desta sala.",
+  viewerCount: { one: "{0} espectador", other: "{0} espectadores" },
+  fellBehind: "A conexão ficou para trás aqui, por isso estas mensagens chegaram atrasadas.",
+  muteAuthor: "Silenciar o autor…",
+  authorMuted: "O autor foi silenciado.",
+  banAuthor: "Banir o autor…",
+  browseRooms: "Explorar salas",
+  noOpenRooms: "Não há salas abertas.",
   memberCount: { one: "{0} membro", other: "{0} membros" },
   invite: "Convidar",
   invited: "Convidados",
@@ -746,4 +754,9 @@ export const pt: Partial<Texts> = {
   deleteOldWarning: "As mensagens além deste limite são apagadas para todos, agora e no futuro.",
   dissolve: "Encerrar a sala",
   dissolveWarning: "Ninguém poderá escrever aqui nem entrar de novo. Não é possível desfazer.",
+
+  // React Native
+  camera: "Câmera",
+  goBack: "Voltar",
+  needsPermission: "Permita isso nas configurações do seu celular.",
 };

@@ -277,6 +277,14 @@ export const zh: Texts = {
   announcement: "群公告",
   sharedMedia: "媒体",
   members: "成员",
+  onlyWatching: "你不是此群聊的成员。",
+  viewerCount: "{0} 人在看",
+  fellBehind: "此处连接滞后，这些消息延迟送达。",
+  muteAuthor: "禁言发送者…",
+  authorMuted: "已禁言发送者。",
+  banAuthor: "封禁发送者…",
+  browseRooms: "浏览群聊",
+  noOpenRooms: "没有公开的群聊。",
   memberCount: "{0} 位成员",
   membersHidden: "此群聊不显示成员列表。",
   searchMembers: "搜索成员",
@@ -711,4 +719,9 @@ export const zh: Texts = {
   error_unsupported: "服务器不支持此功能。",
   error_wrong_credentials: "用户名或密码错误。",
   error_wrong_recovery_key: "这不是你当前的恢复密钥。",
+
+  // React Native
+  camera: "相机",
+  goBack: "返回",
+  needsPermission: "请在手机设置中允许此权限。",
 };

@@ -1,8 +1,8 @@
 import { createContext, type ComponentChild } from "preact";
 import { useContext } from "preact/hooks";
 
-import type { ChatList, Conversation } from "../client.js";
-import type { Action, DrawMessage, DrawParts } from "../embed/contract.js";
+import type { Chat, ChatList, Conversation } from "../client.js";
+import type { Action, DrawMessage, DrawParts, LinkTo, MessageStyle } from "../embed/contract.js";
 import { isAttended } from "../state/attention.js";
 import { redraw } from "../state/redraw.js";
 
@@ -18,9 +18,11 @@ const activate = (surface: Surface | undefined) => active = surface;
 /** The area that a chat fills: the whole page, or one <parley-chat> element. */
 export class Surface {
   layout: "both" | "list" | "chat" = "both";
+  messageStyle: MessageStyle = "bubbles";
+  linkTo: LinkTo | undefined;
   kinds: Record<string, DrawMessage> = {};
   parts: DrawParts = {};
-  /** Rises when the app sets its kinds or parts. */
+  /** Rises when the app sets its kinds, its parts, or an attribute that changes the rows. */
   version = 0;
   /** False while an element is scrolled out of the window. */
   inView = true;
@@ -35,6 +37,8 @@ export class Surface {
   declare onMissing?: (id: string) => void;
   /** The chats that have the element's tags, if it has any. */
   tagged: ChatList | undefined;
+  /** The path has a room's key, and the node has not answered yet. */
+  awaitsRoom = false;
   #hasUser = false;
 
   constructor(readonly root: Document | ShadowRoot, readonly address: Address) {}
@@ -44,9 +48,9 @@ export class Surface {
     return (this.root as Partial<ShadowRoot>).host;
   }
 
-  /** A visitor gets no controls for the room, its people or other chats. */
+  /** A visitor and an anonymous viewer get no controls for the room, its people or other chats. */
   get isForVisitor(): boolean {
-    return !!this.host?.hasAttribute("visitor-url");
+    return !!this.host?.hasAttribute("visitor-url") || !!(this.host as { chat?: Chat } | undefined)?.chat?.isViewer;
   }
 
   get attended(): boolean {

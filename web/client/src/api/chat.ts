@@ -5,7 +5,7 @@ import { within } from "../util/basics.js";
 import type { ParleyError } from "../wire/errors.js";
 import { normalize } from "../wire/ids.js";
 import type { ContactChange, ContactList } from "../wire/json.js";
-import { passes, type ListFilter } from "../wire/list_filter.js";
+import { passes, sortTimeOf, type ListFilter } from "../wire/list_filter.js";
 import type {
   Access, Contact, Device, Extras, FoundPage, HistoryAccess, Invitation, ListPage, MessageFilter, OneOf, Privacy,
   Profile, PushState, PushTarget, QuietHours, Reason, Report, Requests, RoomInfo, Scheduled, Thread,
@@ -13,7 +13,14 @@ import type {
 import { ChatCore } from "./chat_core.js";
 import type { Conversation } from "./conversation.js";
 
-export type ListTotals = Required<Pick<ListPage, "total" | "unread" | "muted_unread" | "mentions">>;
+export type ListTotals = Required<Pick<ListPage, "total" | "unread" | "muted_unread" | "mentions">>
+  & Pick<ListPage, "thread_mentions">;
+
+/** A page that has `next` may be short. */
+export interface OpenRooms {
+  rooms: RoomInfo[];
+  next?: string;
+}
 
 export interface ListOptions extends ListFilter, Extras {
   limit?: number;
@@ -30,14 +37,16 @@ export class Chat extends ChatCore {
     const { which = "shown" } = options;
     const online = await (this.wasOffline ? within(listPatience, this.settled()) : this.settled());
     const answer = (online || options.page || this.state.name === "refused")
-      && await this.request<ListPage>("conversations", options).catch((error: ParleyError) => {
-        if (options.page || !error.retryable)
-          throw error;
-      });
+      && await this.request<ListPage>("conversations",
+        { ...options, by_sort_time: true, ...this.state.compact && { compact: true } })
+        .catch((error: ParleyError) => {
+          if (options.page || !error.retryable)
+            throw error;
+        });
     const { conversations, next }: ListPage = answer || {
       conversations: (await this.loadList())
         .filter(x => which !== (x.hidden ? "shown" : "hidden") && passes(x, options))
-        .sort((a, b) => +b.pinned - +a.pinned || b.active - a.active).slice(0, options.limit),
+        .sort((a, b) => +b.pinned - +a.pinned || sortTimeOf(b) - sortTimeOf(a)).slice(0, options.limit),
     };
     if (answer && options.with?.includes("data"))
       conversations.forEach(row => this.conversation(row.conversation).takeData(row));
@@ -46,9 +55,9 @@ export class Chat extends ChatCore {
 
   /** For a badge: the number of shown conversations that pass a filter, and of their unread messages. */
   async totals(filter?: ListFilter): Promise<ListTotals> {
-    const { total, unread, muted_unread, mentions } =
+    const { total, unread, muted_unread, mentions, thread_mentions } =
       await this.request<ListTotals>("conversations", { ...filter, limit: 1 });
-    return { total, unread, muted_unread, mentions };
+    return { total, unread, muted_unread, mentions, ...thread_mentions && { thread_mentions } };
   }
 
   /** The number that notifications put on the app's icon. It is 0 while the user has no push token. */
@@ -82,6 +91,19 @@ export class Chat extends ChatCore {
   /** The rooms in the user's directory in whose titles each word of `prefix` begins a word. */
   async findRooms(prefix: string): Promise<RoomInfo[]> {
     return (await this.request<{ rooms: RoomInfo[] }>("find_rooms", { prefix })).rooms;
+  }
+
+  /**
+   * The room with the app's key, such as `general`. It rejects with `unknown_conversation` unless the user is a member,
+   * or the user's directory lists the room.
+   */
+  async roomByKey(key: string): Promise<Conversation> {
+    return this.conversation((await this.request<{ room: string }>("resolve", { text: `key:${key}` })).room);
+  }
+
+  /** The open rooms of the user's directory, with `members` and `watchable`. */
+  browseRooms(options: { page?: string; limit?: number } = {}): Promise<OpenRooms> {
+    return this.request("browse_rooms", options);
   }
 
   /**

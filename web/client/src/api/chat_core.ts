@@ -6,6 +6,7 @@ import type { SealingModule } from "../device/sealing_contract.js";
 import { httpUrl } from "../device/session.js";
 import type { State } from "../device/state.js";
 import { download } from "../files/download.js";
+import { fileOf, type MediaOptions, type MediaSource } from "../files/media.js";
 import type { NamedBlob } from "../files/source.js";
 import { upload, type UploadOptions } from "../files/upload.js";
 import { listPatience, logoutTimeout } from "../limits.js";
@@ -19,14 +20,15 @@ import { Feed } from "../tabs/feed.js";
 import { Tabs } from "../tabs/tabs.js";
 import { getOrAdd, ignore, within } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { inPage } from "../util/page.js";
+import { inPage, onPage } from "../util/page.js";
 import { noModule, toError, toProblem, type ParleyError, type Problem } from "../wire/errors.js";
 import { directId, normalize, userId } from "../wire/ids.js";
+import { signLink, type Tickets } from "../wire/links.js";
 import { atTime, clientId, targetOf } from "../wire/messages.js";
 import { marked, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type {
   Contact, ConversationInfo, Device, Fields, FileRef, Frame, Happened, Invitation, Message, Presence, Profile, Receipt,
-  Revision, Said, Scheduled, Signal, Thread, Thumbnail, Unknown,
+  Revision, Said, Scheduled, Signal, Thread, Thumbnail, Unknown, Watching,
 } from "../wire/types.js";
 import { Clock } from "./clock.js";
 import { Conversation } from "./conversation.js";
@@ -74,8 +76,10 @@ interface Events {
   forgot: undefined;
   /** @internal Events about rows may have been missed. True: the rows have to be read now, not at the next login. */
   outdated: boolean;
-  /** @internal A display name or an avatar in `profiles` has changed. */
-  profiles: undefined;
+  /** A profile is new in `profiles`. True: a display name or an avatar has changed, or an account was closed. */
+  profiles: boolean;
+  /** @internal The node no longer pushes changes of the profiles that it has given, as after a login. */
+  unfollowed: undefined;
   /** The store is missing, full or broken, or has no room for a file. The chat goes on in memory. */
   store_failed: undefined;
   /** @internal Keys, identities or groups of sealed conversations have changed. */
@@ -90,17 +94,27 @@ const pushEvents = [
   "signal", "scheduled",
 ];
 
+const watchPushes = ["watching", "watch_ended", "watch_gap", "viewers", "member_changes"];
+
 export const storeName = (url: string, user: string): string => `parley ${httpUrl(url)} ${normalize(user)}`;
 
 export class ChatCore extends Emitter<Events> {
   readonly user: string;
   readonly userId: string;
   readonly url: string;
-  #profiles = new Profiles(() => this.emit("profiles", undefined));
-  /** By name: the people of the cache, and of the answers to this tab. Nodes do not push changes of profiles. */
+  /** Whether it is from `connectViewer`. */
+  readonly isViewer: boolean;
+  #profiles = new Profiles((wasKnown = false) => {
+    if (wasKnown)
+      this.#conversations.forEach(x => x.changed());
+    this.emit("profiles", wasKnown);
+  });
+  /** By name: the people of the cache, and of the node's answers and pushes. */
   readonly profiles: Map<string, Profile> = this.#profiles.all;
   /** @internal The names of the profiles that the node has given on this connection. */
   readonly renewed = this.#profiles.renewed;
+  /** @internal By name: resolves when the node has pushed the profile of a new sender, or should have. */
+  readonly expected = this.#profiles.expected;
   /** @internal Resolves when the chat has the stored list, outbox, profiles, rights and skew of the clock. */
   readonly cacheLoaded: Promise<unknown>;
   /** @internal */
@@ -115,6 +129,9 @@ export class ChatCore extends Emitter<Events> {
   readonly temporary: boolean;
   /** @internal The last attempt to connect has failed. */
   wasOffline = false;
+  /** @internal */
+  tickets: Tickets | undefined;
+  #options: Options;
   #tabs: Tabs;
   #feed: Feed;
   #closing = new AbortController();
@@ -133,6 +150,8 @@ export class ChatCore extends Emitter<Events> {
     super();
     const user = this.user = normalize(options.user);
     this.userId = userId(user);
+    this.#options = options;
+    this.isViewer = !!options.viewer;
     this.url = httpUrl(new URL(url).href);
     const name = storeName(url, user);
     const { signal } = this.#closing;
@@ -151,6 +170,7 @@ export class ChatCore extends Emitter<Events> {
       if (isFull)
         this.emit("store_failed", undefined);
     });
+    onPage("pagehide", () => this.#releaseWatches(), signal); // Before this tab leaves the others.
     const tabs: Tabs = this.#tabs =
       new Tabs(name, this.url, { ...options, user, temporary }, this.store, shared, signal, uploads.upload);
     this.sealing = options.sealing;
@@ -189,6 +209,9 @@ export class ChatCore extends Emitter<Events> {
       this.#reconnected();
       this.emit("outdated", true);
     });
+    tabs.on("tickets", tickets => this.#onTickets(tickets));
+    tabs.on("people", people => this.#profiles.take(people));
+    tabs.on("missing", missing => this.#profiles.doubt(...missing));
     tabs.on("push", push => this.#onPush(push));
     tabs.on("sealed", id => this.conversation(id).markSealed());
     tabs.on("keys", reopen => this.#onKeys(reopen));
@@ -209,9 +232,7 @@ export class ChatCore extends Emitter<Events> {
   /** Waits for the outcome of the current attempt to connect. Returns whether the chat is online. */
   async settled(): Promise<boolean> {
     while (this.state.name === "connecting")
-      await new Promise<void>(resolve => {
-        const stop = this.#tabs.on("state", () => resolve(stop()));
-      });
+      await this.#nextState();
     return this.state.name === "online";
   }
 
@@ -230,6 +251,14 @@ export class ChatCore extends Emitter<Events> {
   /** Connects now: without the pause while offline, or again after a refusal. */
   reconnect(): void {
     this.#tabs.reconnect();
+  }
+
+  /**
+   * In the background the user is away, and the pauses between attempts to connect grow to minutes. A return connects
+   * at once, or tests the connection. A page needs no such call.
+   */
+  setBackground(on: boolean): void {
+    this.#tabs.setBackground(on);
   }
 
   // -- conversations -----------------------------------------------------------------------------
@@ -283,7 +312,61 @@ export class ChatCore extends Emitter<Events> {
    * `bytes`, React Native gets a stand-in that has `arrayBuffer`.
    */
   async download(file: FileRef | Thumbnail, options?: { signal?: AbortSignal; bytes?: boolean }): Promise<Blob> {
-    const blob = await download(this.link(file.url ?? ""), options?.signal, options?.bytes || !!file.key);
+    return this.#decrypted(file, await this.#fetch(file.url ?? "", options?.signal, options?.bytes || !!file.key));
+  }
+
+  /**
+   * Loads a file of a message, an avatar, or the picture of a room or of a link preview. Returns undefined if the
+   * source is missing or has none. A store of `parley-chat/store` caches it, also for use without a connection. React
+   * Native gets a stand-in that has `type`, `size` and `arrayBuffer`.
+   */
+  async media(source: MediaSource | undefined, { thumbnail, signal }: MediaOptions = {}): Promise<Blob | undefined> {
+    const file = fileOf(source, thumbnail);
+    if (!file)
+      return;
+    const { store, mediaCacheBytes } = this.#options;
+    const load = async () => {
+      const blob = await this.#fetchRenewed(file.url!, signal);
+      if (store?.media) // It keeps only the files of stored rows.
+        await this.request("save_cache").catch(ignore);
+      return blob;
+    };
+    return this.#decrypted(file, await (store?.media?.load(file.url!, load, mediaCacheBytes) ?? load()));
+  }
+
+  async #fetch(url: string, signal?: AbortSignal, needsBytes?: boolean): Promise<Blob> {
+    const isAtNode = this.isViewer && url.startsWith("/v1/"); // No other host may see the token.
+    const token = isAtNode ? await this.request<string>("viewer_token") : undefined;
+    return download(new URL(url, this.state.url ?? this.url).href, signal, needsBytes, token);
+  }
+
+  async #fetchRenewed(url: string, signal?: AbortSignal): Promise<Blob> {
+    await this.settled(); // The login brings the key of the tickets.
+    const { tickets } = this;
+    const load = () => this.#fetch(signLink(url, this.tickets), signal, true);
+    return load().catch(async (error: ParleyError) => {
+      if (!tickets || !url.includes("ticket=") || !["wrong_credentials", "token_expired"].includes(error.code))
+        throw error;
+      await this.#replaceTickets(tickets);
+      return load();
+    });
+  }
+
+  /** A logout on another device ends the tickets of a short-lived token, and leaves its connection open. */
+  async #replaceTickets(ended: Tickets): Promise<void> {
+    const [identity] = await this.store.read("identity");
+    if (ended === this.tickets && this.state.name === "online")
+      await Promise.all([this.#nextState(), this.request("doubt", { token: identity?.token }).catch(ignore)]);
+    await this.settled();
+  }
+
+  #nextState(): Promise<void> {
+    return new Promise(resolve => {
+      const stop = this.#tabs.on("state", () => resolve(stop()));
+    });
+  }
+
+  async #decrypted(file: FileRef | Thumbnail, blob: Blob): Promise<Blob> {
     return file.key ? (await this.sealingModule()).openFile(file, blob) : blob;
   }
 
@@ -299,9 +382,9 @@ export class ChatCore extends Emitter<Events> {
     return this.request("is_sealed", { conversation });
   }
 
-  /** Makes the `url` of a file or an avatar absolute. */
+  /** Makes the `url` of a file or an avatar absolute, and renews its ticket. */
   link(path: string): string {
-    return new URL(path, this.state.url ?? this.url).href;
+    return new URL(signLink(path, this.tickets), this.state.url ?? this.url).href;
   }
 
   // -- people ------------------------------------------------------------------------------------
@@ -385,10 +468,16 @@ export class ChatCore extends Emitter<Events> {
 
   /** @internal */
   async end(problem: Problem = { code: "closed", text: "closed" }): Promise<void> {
+    this.#releaseWatches();
     this.#closing.abort();
     const saved = [this.outbox.close(problem), this.#tabs.close(problem)];
     this.#tabs.emit("state", this.state);
     await Promise.all(saved);
+  }
+
+  /** The connection may outlast this tab. */
+  #releaseWatches(): void {
+    this.#conversations.forEach(({ roomWatch }) => roomWatch.isWanted && roomWatch.release());
   }
 
   #endAsLoggedOut(): Promise<void> {
@@ -428,6 +517,7 @@ export class ChatCore extends Emitter<Events> {
   #onState(state: State): void {
     if (state.name !== "connecting")
       this.wasOffline = state.name === "offline";
+    this.#conversations.forEach(x => x.roomWatch.ask());
     if (state.name === "online") {
       if (state.resets && state.resets > (this.#resets ?? Infinity))
         this.#onReset(state.resets);
@@ -444,6 +534,12 @@ export class ChatCore extends Emitter<Events> {
   #reconnected(): void {
     this.#renewRights();
     this.#conversations.forEach(x => x.reconnected());
+  }
+
+  #renewProfiles(): void {
+    this.renewed.clear();
+    this.#reconnected();
+    this.emit("unfollowed", undefined);
   }
 
   #renewRights(): void {
@@ -475,10 +571,30 @@ export class ChatCore extends Emitter<Events> {
     const conversation = this.conversation(message.conversation);
     message = atTime(message, this.now());
     message = marked(message, conversation.sealed); // The leading tab may be of an earlier release.
+    if (isNews && this.state.compact && this.store.keeps("people"))
+      this.#profiles.expect(message.sender);
     conversation.add(message);
     conversation.prune(targetOf(message), isNews && message.sender === this.user && message as Revision);
     if (isNews && message.type === "message")
       this.emit("message", message);
+  }
+
+  #onWatched({ conversation: id, messages, people = [] }: Extract<Frame, { member: "watched" }>["value"]): void {
+    const conversation = this.#conversations.get(id);
+    if (!conversation?.isOnlyWatched)
+      return;
+    this.#profiles.take(people);
+    messages.forEach(message => this.#onMessage(message, false));
+    conversation.roomWatch.update({ head: Math.max(conversation.watching!.head, messages.at(-1)?.seq ?? 0) });
+    conversation.emit("watched", messages);
+  }
+
+  #onTickets(tickets: Tickets): void {
+    if (tickets.key === this.tickets?.key && tickets.until === this.tickets.until)
+      return;
+    this.tickets = tickets;
+    this.#profiles.sign(tickets);
+    this.#conversations.forEach(x => x.renewLinks());
   }
 
   #onKeys(reopen: boolean): void {
@@ -507,6 +623,15 @@ export class ChatCore extends Emitter<Events> {
       else
         this.#rights.ask()(value.can);
       this.#conversations.forEach(x => void x.renewMembers()); // The right `invite` is a permission in rooms too.
+    } else if (member === "people" && value.closed) { // Their names may stand in any message.
+      this.#profiles.forget(value.closed);
+      this.#conversations.forEach(x => x.views().forEach(view => view.renew(true)));
+    } else if (member === "watched") {
+      this.#onWatched(value);
+    } else if (member === "live_cleared") {
+      this.conversation(value.conversation).cleared(value);
+    } else if (watchPushes.includes(member)) {
+      this.#conversations.get((value as Watching).conversation)?.onWatchPush(push);
     } else if (member === "presence") {
       this.#presences.set(value.name, value);
     } else if (member === "presence_forgotten") {
@@ -514,6 +639,8 @@ export class ChatCore extends Emitter<Events> {
       this.#presences.clear();
       if (this.#watched.size)
         this.watch([...this.#watched]).catch(ignore);
+      if (this.state.name === "online") // The device also makes this push at each login, before it reports the state.
+        this.#renewProfiles();
     }
     if (pushEvents.includes(member))
       this.emit(member as keyof Events, value as never);

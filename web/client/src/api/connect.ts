@@ -1,5 +1,6 @@
-import type { Options, SignInOptions } from "../device/contract.js";
+import type { Options, SignInOptions, ViewerOptions } from "../device/contract.js";
 import { closeDelay } from "../limits.js";
+import { memory } from "../store/memory.js";
 import { delay } from "../util/basics.js";
 import { inPage } from "../util/page.js";
 import { Chat } from "./chat.js";
@@ -34,6 +35,10 @@ export function connect(url: string, options: Options): Chat {
   ++chat.users;
   return chat;
 }
+
+/** Connects without an account. The chat can only watch and read the token's rooms. No account has its `user`. */
+export const connectViewer = (url: string, options: ViewerOptions): Chat =>
+  new Chat(url, { ...options, user: "(viewer)", viewer: true, temporary: true, store: memory() });
 
 /** Connects as the user whose JSON Web Token or short token `login` gives. */
 export const signIn = async (url: string, options: SignInOptions): Promise<Chat> =>

@@ -2,6 +2,7 @@
 
 import type { Options } from "../device/contract.js";
 import type { State } from "../device/state.js";
+import type { Tickets } from "../wire/links.js";
 import type { UploadServices } from "./attachments.js";
 import type { Clock } from "./clock.js";
 import type { Outbox } from "./outbox.js";
@@ -14,7 +15,9 @@ export interface ChatServices extends UploadServices {
   readonly outbox: Outbox;
   readonly clock: Clock;
   readonly sealing: Options["sealing"];
+  readonly tickets: Tickets | undefined;
   readonly renewed: ReadonlySet<string>;
+  readonly expected: ReadonlyMap<string, Promise<unknown>>;
   readonly cacheLoaded: Promise<unknown>;
   settled(): Promise<boolean>;
   settledSoon(): Promise<boolean>;

@@ -28,13 +28,18 @@ export class Conversation extends ConversationWriter<Conversation> {
     await this.#request("report", { reason, ...what });
   }
 
+  /** Takes a user's messages off the screens of a live room: the one with this `time`, or all. */
+  clearLive(user: string, time?: number): Promise<void> {
+    return this.#manage("clear_live", [user], { time });
+  }
+
   /** Deletes messages for this user only. */
   async hide(seqs: number[]): Promise<void> {
     await this.#request("hide", { seqs });
   }
 
   async typing(): Promise<void> {
-    if (this.chat.state.name === "online")
+    if (this.chat.state.name === "online" && !this.isOnlyWatched)
       await this.#request("typing", {}).catch(ignore);
   }
 
@@ -162,6 +167,11 @@ export class Conversation extends ConversationWriter<Conversation> {
 
   members(which: MemberList = "members", extras?: Extras): Promise<Member[]> {
     return this.chat.pages("members", "members", { room: this.id, which, ...extras });
+  }
+
+  /** The members in whose names each word of `prefix` begins a word. The chat's `profiles` get theirs. */
+  async findMembers(prefix: string, limit = 10): Promise<Member[]> {
+    return (await this.chat.request("members", { room: this.id, prefix, limit })).members;
   }
 
   /**

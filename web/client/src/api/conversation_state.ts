@@ -7,18 +7,22 @@ import { bySeq, lastMessages } from "../store/message_cache.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { rethrowRetryable, type ParleyError } from "../wire/errors.js";
+import { rethrowRetryable, toError, type ParleyError } from "../wire/errors.js";
 import { userId } from "../wire/ids.js";
 import {
-  atTime, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread,
+  atTime, changesPast, changesPermissions, clientId, expiryOf, hidesMembers, isOnlyForThread, leaversIn,
 } from "../wire/messages.js";
+import { withLinks } from "../wire/links.js";
+import { sortTimeOf } from "../wire/list_filter.js";
 import { marked } from "../wire/protection.js";
 import type {
-  ConversationInfo, Data, Happened, ListRow, Member, Message, Receipt, Revision, Scheduled, Signal,
+  ConversationInfo, Data, Frame, Happened, ListRow, LiveCleared, Member, MemberChanges, Message, Receipt, Revision,
+  RoomInfo, Scheduled, Signal, WatchGap, Watching,
 } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 import { Permissions } from "./permissions.js";
 import { RoomData } from "./room_data.js";
+import { RoomWatch } from "./room_watch.js";
 import { withEntry, type Shown } from "./timeline.js";
 import { View, type ViewOptions } from "./view.js";
 
@@ -31,8 +35,17 @@ interface ConversationEvents<Self> {
   scheduled: Scheduled;
   can: readonly string[] | undefined;
   change: Self;
-  /** Members, roles or permissions may have changed, and perhaps no message of a view shows that. */
-  members: undefined;
+  /**
+   * Members, roles or permissions may have changed, and perhaps no message of a view shows that. During a watch it may
+   * name the changes.
+   */
+  members: MemberChanges | undefined;
+  /** `watchError`, a watcher's `title`, or more than the `head` of `watching` has changed. */
+  watch: Watching | undefined;
+  /** New records of a room that the user only watches. They are in the views, too. */
+  watched: Message[];
+  /** A watcher has missed these records. The views load again by themselves. */
+  gap: WatchGap;
   /** A message was edited, recalled or reacted to, also one that is in no view. */
   revision: Revision;
   /** @internal An event of the timeline, also one that is in no view. */
@@ -58,6 +71,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   threadsApart = false;
   /** How far the other members are, by user id. */
   readonly receipts = new Map<string, Receipt>();
+  /** @internal The node's last answer to `get_room`. */
+  about: RoomInfo | undefined;
   /** @internal By user id. */
   readonly names = new Map<string, string>();
   /** @internal The last messages of a live room, by client id. */
@@ -67,6 +82,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   readonly id: string;
   /** @internal */
   readonly chat: Owner<Self>;
+  /** @internal */
+  readonly roomWatch: RoomWatch;
   #views: WeakRef<View>[] = [];
   #data: RoomData;
   #permissions = new Permissions(() => {
@@ -80,6 +97,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     this.chat = chat;
     this.id = id;
     this.#data = new RoomData(chat, id, () => this.#announce());
+    this.roomWatch = new RoomWatch(chat, id, before => this.#onWatch(before));
   }
 
   /** Its row of the list, once that is known. A direct chat has an empty one while its first message waits. */
@@ -95,14 +113,38 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
         last && x.fields.target === last.seq && !x.refused ? withEntry(last as Shown, x) : last, this.last);
   }
 
-  /** The time by which a list is ordered. It counts the messages of the outbox. */
+  /** The time of the last record. It counts the messages of the outbox. */
   get active(): number {
-    const entry = this.#waiting;
-    return Math.max(this.row?.active ?? 0, entry ? entry.time + this.chat.clock.skew : 0);
+    return Math.max(this.row?.active ?? 0, this.#waitingSince);
+  }
+
+  /** The time by which a list is ordered: that of the last message, also of the outbox, or of the user's joining. */
+  get sortTime(): number {
+    return Math.max(this.row ? sortTimeOf(this.row) : 0, this.#waitingSince);
+  }
+
+  /** The state of the watch, once the node has accepted it. It stays while there is no connection. */
+  get watching(): Watching | undefined {
+    return this.roomWatch.now;
+  }
+
+  /** The reason why the node has refused or ended the watch. */
+  get watchError(): ParleyError | undefined {
+    return this.roomWatch.error;
+  }
+
+  /** Whether the user watches the room, and is no member. */
+  get isOnlyWatched(): boolean {
+    return !!this.watching && !this.watching.member;
+  }
+
+  /** @internal The node would refuse to list the members. */
+  get watchesWithoutMembers(): boolean {
+    return this.isOnlyWatched && !this.watching!.can.includes("see_members");
   }
 
   get title(): string {
-    return this.row?.title ?? this.peer ?? "";
+    return this.row?.title ?? this.peer ?? this.about?.title ?? "";
   }
 
   get unread(): number {
@@ -159,6 +201,18 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     this.#views = this.#views.filter(x => x.deref() !== view);
   }
 
+  /**
+   * Shows a room live, also after a reconnect, until each call has had its `unwatch`. The views of a non-member then
+   * stay current. Rejects if the node refuses; nobody need wait.
+   */
+  watch(): Promise<Watching> {
+    return this.roomWatch.begin();
+  }
+
+  unwatch(): void {
+    this.roomWatch.end();
+  }
+
   // -- events of the device ----------------------------------------------------------------------
 
   /** @internal */
@@ -174,7 +228,8 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
   /** @internal */
   async cachedPins(): Promise<Message[]> {
     const pins = await this.chat.store.read("pins", this.id);
-    return pins.filter(x => expiryOf(x) > this.chat.clock.now()).sort((a, b) => a.seq - b.seq);
+    return pins.filter(x => expiryOf(x) > this.chat.clock.now()).sort((a, b) => a.seq - b.seq)
+      .map(x => withLinks(x, this.chat.tickets));
   }
 
   /** @internal Takes names, receipts and permissions from the cache. Returns the cached records. */
@@ -205,11 +260,21 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     const last = info.last && marked(atTime(info.last, clock.now()), this.sealed);
     if (info.kept_from !== this.row?.kept_from)
       this.changed();
-    this.row = last === info.last ? info : { ...info, last };
+    const hasJoined = !info.last_seq && this.row?.last_seq !== 0;
+    this.row = withLinks(last === info.last ? info : { ...info, last }, this.chat.tickets);
+    if (hasJoined && this.watchError)
+      this.roomWatch.ask();
     clock.ringAt(expiryOf(last));
     if (info.kind === "direct")
       this.peer = info.title;
     this.#announce();
+  }
+
+  /** @internal The chat has new tickets. */
+  renewLinks(): void {
+    this.views().forEach(view => view.renewLinks());
+    if (this.row && withLinks(this.row, this.chat.tickets) !== this.row)
+      this.update(this.row);
   }
 
   /** @internal Erases the messages whose time has come. */
@@ -262,7 +327,7 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
 
   /** @internal Drops all that the node has given. It emits no `change`, whose listeners expect a row. */
   forget(): void {
-    this.row = undefined;
+    this.row = this.about = undefined;
     this.receipts.clear();
     this.live.clear();
     this.#data.forget();
@@ -287,15 +352,17 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     if (seq) {
       this.views().forEach(view => view.add(message));
       this.#data.add(message);
+      if (leaversIn(message)[0])
+        this.#keepReceipts(id => !leaversIn(message).includes(this.names.get(id)!));
       if (changesPast(message, this.chat.user))
         this.reset();
-      if (hidesMembers(message))
+      if (hidesMembers(message) && !this.watching)
         void this.renewMembers();
       else if (this.views()[0] && changesPermissions(message, this.chat.user))
         void this.loadMembers();
       if (message.type === "message" && !message.unreadable && isOnlyForThread(message))
         this.threadsApart = !!message.apart;
-      if (countsAsReading(message))
+      if (countsAsReading(message) && !this.isOnlyWatched)
         this.receipt({ user_id, delivered: seq, read: seq });
     } else if (message.type === "revision") { // A recall that lies outside the user's stay.
       this.views().forEach(view => view.erase([message.target], "recalled"));
@@ -308,6 +375,40 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       this.emit("revision", message);
     else if (message.type === "event" && !message.aside)
       this.emit("event", message);
+  }
+
+  /** @internal */
+  cleared({ user_id, since, until }: LiveCleared): void {
+    this.live.forEach((x, key) => x.sender_id === user_id && since <= x.time && x.time <= until
+      && this.live.delete(key));
+    this.changed();
+  }
+
+  /** @internal */
+  onWatchPush({ member, value }: Frame): void {
+    const watch = this.roomWatch;
+    if (!watch.isWanted)
+      return;
+    if (member === "watching") {
+      watch.take(value);
+    } else if (member === "watch_ended") {
+      if (value.error)
+        watch.fail(toError(value.error));
+      else
+        watch.ask();
+    } else if (member === "watch_gap") {
+      watch.update({ head: Math.max(value.to, watch.now?.head ?? 0) });
+      this.reset();
+      this.emit("gap", value);
+    } else if (member === "viewers") {
+      watch.update({ viewers: value.count });
+      this.emit("watch", watch.now);
+    } else if (member === "member_changes") {
+      value.members.forEach(x => this.names.set(x.user_id, x.name));
+      watch.update({ members: value.total });
+      this.emit("members", value);
+      this.emit("watch", watch.now);
+    }
   }
 
   /** @internal */
@@ -338,17 +439,28 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     const room = this.id;
     const setPermissions = this.#permissions.ask();
     try {
-      const page = await this.chat.request("members", { room, limit: maxMembersWithReceipts })
-        .catch((error: ParleyError) => {
+      const page = this.watchesWithoutMembers ? undefined
+        : await this.chat.request("members", { room, limit: maxMembersWithReceipts }).catch((error: ParleyError) => {
           if (error.code !== "forbidden") // The user lacks `see_members`.
             throw error;
         });
       page?.members.forEach(member => this.#takeMember(member));
-      setPermissions(page ? page.permissions : (await this.chat.request("get_room", { room })).can);
+      if (page && !page.next)
+        this.#keepReceipts(id => page.members.some(x => x.user_id === id));
+      setPermissions(page ? page.permissions : (await this.loadAbout()).can);
     } catch (error) {
       if (!(error as ParleyError).retryable)
         setPermissions(this.can && []);
     }
+  }
+
+  /** @internal */
+  async loadAbout(): Promise<RoomInfo> {
+    const before = this.title;
+    const about = this.about = await this.chat.request("get_room", { room: this.id });
+    if (this.title !== before)
+      this.emit("watch", this.watching);
+    return about;
   }
 
   /** @internal */
@@ -381,6 +493,11 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
     return last;
   }
 
+  get #waitingSince(): number {
+    const entry = this.#waiting;
+    return entry ? entry.time + this.chat.clock.skew : 0;
+  }
+
   get #queue(): Iterable<Entry> {
     return this.chat.outbox.queues.get(this.id)?.values() ?? [];
   }
@@ -392,6 +509,30 @@ export class ConversationState<Self> extends Emitter<ConversationEvents<Self>> {
       clock.ringAt(expiryOf(target));
     else if (state.name === "online")
       outbox.drop(key);
+  }
+
+  /** The watch of a non-member goes on behind its `head`, so the views read what lies before that. */
+  #onWatch(before: Watching | undefined): void {
+    const now = this.watching;
+    if (now) {
+      this.#permissions.ask()(now.can);
+      this.emit("members", undefined);
+    } else if (before) {
+      void this.renewMembers();
+    }
+    const streams = (x?: Watching) => !!x && !x.member;
+    if (!now && streams(before)) // Nothing would tell of a recall any more.
+      this.views().forEach(view => view.forget());
+    if (streams(now) !== streams(before) || (streams(now) && now!.head !== before!.head))
+      this.reset();
+    if (streams(now) && !this.about)
+      this.loadAbout().catch(ignore);
+    this.emit("watch", now);
+  }
+
+  /** Only current members count, as on a new device. */
+  #keepReceipts(isMember: (id: string) => boolean): void {
+    this.receipts.forEach((_, id) => isMember(id) || (this.receipts.delete(id) && this.changed()));
   }
 
   #takeMember(member: Member): void {

@@ -118,6 +118,7 @@ export class ConversationWriter<Self> extends ConversationState<Self> {
     const plain = this.sealed && plainField(fields); // A leading tab of an earlier release would drop the field.
     return {
       conversation: this.id, peer: this.peer, member, fields, unseenFrom: (this.row?.head ?? 0) + 1,
+      ...this.isOnlyWatched && { asWatcher: true },
       ...sealing && (this.sealed || !this.row) && { guarded: true },
       ...!sealing && this.sealed && hasContent({ member, fields }) && { refused: noModule },
       ...plain && { refused: toProblem(notEncrypted(plain)) },

@@ -2,14 +2,16 @@
 // It includes the history that a room shares with members who joined later.
 
 import { messageOf } from "../device/sender.js";
+import type { CachedReply } from "../store/message_cache.js";
 import type { Entry } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { rethrowRetryable, toError, type Problem } from "../wire/errors.js";
-import { eraseExpired, fold, includesUpTo, removeBefore, removeReplaced, type Records } from "../wire/fold.js";
+import { rethrowRetryable, toError, type ParleyError, type Problem } from "../wire/errors.js";
+import { eraseExpired, fold, includesUpTo, isShown, removeBefore, removeReplaced, type Records } from "../wire/fold.js";
+import { withLinks } from "../wire/links.js";
 import { clientId, expiryOf, isOnlyForThread, namesIn, outdatedBy, targetOf, tombstone } from "../wire/messages.js";
 import { marked } from "../wire/protection.js";
-import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Said } from "../wire/types.js";
+import type { ConversationInfo, Extras, Gone, HistoryPage, Message, Receipt, Said, Watching } from "../wire/types.js";
 import type { ChatServices } from "./contract.js";
 import { withEntry, type Shown } from "./timeline.js";
 
@@ -30,6 +32,8 @@ export interface ViewOptions extends Extras {
 interface ViewedConversation {
   readonly id: string;
   readonly info: ConversationInfo | undefined;
+  readonly peer: string | undefined;
+  readonly watching: Watching | undefined;
   readonly sealed: boolean;
   readonly threadsApart: boolean;
   readonly can: readonly string[] | undefined;
@@ -70,6 +74,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** The first and the last seq that are shown. */
   #from = 0;
   #to = Infinity;
+  /** Messages of a live room from before this time are not shown. */
+  #liveFrom = 0;
   /** The records are from the node, not from the cache. */
   #confirmed = false;
   /** From `#from` up to this seq no record is missing. */
@@ -81,8 +87,9 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Loads that are running or waiting. */
   #loads = 0;
   #shown: readonly Shown[] | undefined;
-  #rows = new WeakMap<Message, Shown>();
+  #rows = new WeakMap<Message, [row: Shown, tickets: unknown]>();
   #notifying = false;
+  #error: ParleyError | undefined;
 
   /** @internal */
   constructor(chat: ChatServices, conversation: ViewedConversation, options: ViewOptions) {
@@ -105,6 +112,11 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** The conversation's `can`. The view reports a change of it. */
   get can(): readonly string[] | undefined {
     return this.#conversation.can;
+  }
+
+  /** Why the node refuses the history, as for a room that the user has not joined. The view reports a change of it. */
+  get error(): ParleyError | undefined {
+    return this.#error;
   }
 
   /** The first and the last seq between which the view lacks nothing. Undefined while it shows the cache. */
@@ -137,6 +149,10 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Loads earlier messages. False: that was the beginning, or without a connection the end of the cache. */
   older(): Promise<boolean> {
     return this.#inTurn(async online => {
+      if (this.#liveFrom) {
+        this.narrowLive(this.get().length + this.#pageSize);
+        return true;
+      }
       if (!online)
         return this.atEnd && this.#showCached(this.#from);
       await this.#extend(this.get().length + this.#pageSize);
@@ -186,6 +202,13 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     this.changed();
   }
 
+  /** Shows only the last `count` messages of a live room, and those that follow. `older` brings the others back. */
+  narrowLive(count: number): void {
+    const live = [...this.#conversation.live.values()];
+    this.#liveFrom = live.length > count ? live.at(-count)!.time : 0;
+    this.changed();
+  }
+
   /** Loads back to a message. Returns whether the view has it then. */
   reach(seq: number): Promise<boolean> {
     return this.#inTurn(async online => {
@@ -208,12 +231,18 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     }).catch(ignore);
   }
 
-  /** @internal Messages have changed while the device was away. At the end, `load` reads only the last page again. */
-  renew(): void {
+  /** @internal Messages have changed. After a login, `load` reads all but the earlier pages of a view at the end. */
+  renew(withoutLogin?: boolean): void {
     this.#inTurn(async online => {
-      if (online && this.atEnd && this.#confirmed && this.#records.size > this.#pageSize)
+      if (online && this.#confirmed && (withoutLogin || (this.atEnd && this.#records.size > this.#pageSize)))
         await this.#readAgain();
     }).catch(ignore);
+  }
+
+  /** @internal Only the rows that have a link become other objects. */
+  renewLinks(): void {
+    if (this.#shown?.some(row => withLinks(row, this.#chat.tickets) !== row))
+      this.changed();
   }
 
   /** @internal The user has written at the end, so the next connection must not move the view away. */
@@ -235,7 +264,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** @internal The seqs are void, so the view is empty and at the end until the next `load`. */
   forget(): void {
     this.#records.clear();
-    this.#from = this.#complete = 0;
+    this.#from = this.#complete = this.#liveFrom = 0;
     this.#to = Infinity;
     this.#confirmed = false;
     this.#more = true;
@@ -250,7 +279,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     if (outdatedBy(message))
       this.#reload(outdatedBy(message)!, message.seq).catch(ignore);
     if (!message.aside)
-      this.#loadPeople(message);
+      void this.#loadPeople(message);
   }
 
   /** @internal */
@@ -313,7 +342,7 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** A reply that is apart counts on its root, but only its thread shows it. */
   #messagesFrom(seq: number): Message[] {
     const first = Math.max(seq, this.#conversation.info?.kept_from ?? 0);
-    return fold(this.#records, this.#chat.user).filter(x => x.seq >= first && (this.#thread || !x.apart));
+    return fold(this.#records, this.#chat.user).filter(x => x.seq >= first && isShown(x, !!this.#thread));
   }
 
   /** A record behind the window matters only if it revises or answers a message in the window. */
@@ -328,11 +357,13 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
         this.#records.delete(seq);
   }
 
-  /** A push has no profiles. Its page of history has, also those that a confined user cannot ask for by name. */
-  #loadPeople(x: Message): void {
+  /** Only a sender's profile is pushed, and without data. A page of history has all, also for a confined user. */
+  async #loadPeople(x: Message): Promise<void> {
     if (!this.#with?.includes("people"))
       return;
-    const lacking = namesIn(x).filter(name => !this.#chat.renewed.has(name) && !this.#asked.has(name));
+    await this.#chat.expected.get(x.sender)?.then(() => this.changed());
+    const lacking = namesIn(x)
+      .filter(name => (this.#with!.includes("data") || !this.#chat.renewed.has(name)) && !this.#asked.has(name));
     lacking.forEach(name => this.#asked.add(name));
     if (lacking[0])
       this.#chat.request("history", { conversation: x.conversation, from: x.seq, to: x.seq, with: this.#with })
@@ -358,7 +389,8 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
     if (!this.atEnd)
       this.#records.clear();
     this.#to = Infinity;
-    cached.forEach(message => this.#isElsewhere(message) || this.#keep(message));
+    for (const { inRoom, ...x } of cached.filter(x => !this.#isElsewhere(x)) as CachedReply[])
+      this.#keep(inRoom && this.#thread ? { ...x, apart: undefined } : x);
     this.#showCached(Infinity);
     while (this.#records.has(this.#at!) && this.#at! < this.#from && this.#showCached(this.#from));
   }
@@ -441,13 +473,15 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
   /** Undefined if the chat has ended. A direct chat that does not exist yet is empty. */
   async #page(fields: { from?: number; to: number; back?: true; limit: number }): Promise<Page | undefined> {
     const { from = 0, to, back, limit } = fields;
-    const head = this.#conversation.info?.head ?? 0;
+    const head = Math.max(this.#conversation.info?.head ?? 0, this.#conversation.watching?.head ?? 0);
+    let refusal: ParleyError | undefined;
     const { messages = [], more }: Partial<HistoryPage> = await this.#chat.request("history", {
       conversation: this.#conversation.id, ...fields, limit: Math.min(limit, maxPage), shared: true, with: this.#with,
-      thread: this.#thread, folded: true,
-    }).catch(rethrowRetryable) ?? {};
+      thread: this.#thread, folded: true, skip: this.#conversation.peer ? undefined : "hidden",
+    }).catch((error: ParleyError) => rethrowRetryable(refusal = error)) ?? {};
     if (this.#chat.state.name === "refused")
       return;
+    this.#error = this.#conversation.peer && !this.#conversation.info?.head ? undefined : refusal;
     const first = (back && more && messages[0]?.seq) || from;
     const last = (!back && more && messages.at(-1)?.seq) || to || Infinity;
     return { messages, first, last, asOf: Math.max(head, messages.at(-1)?.seq ?? 0) };
@@ -467,11 +501,12 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
 
   #render(): Shown[] {
     const author = { sender: this.#chat.user, sender_id: this.#chat.userId };
+    const { tickets } = this.#chat;
     const others = [...this.#conversation.receipts.values()];
     const stored = [
       ...this.#messagesFrom(this.#from).filter(x => x.seq <= this.#to),
       ...this.atEnd && !this.#thread ? this.#conversation.live.values() : [],
-    ].sort((a, b) => a.time - b.time);
+    ].filter(x => !this.#liveFrom || x.time >= this.#liveFrom).sort((a, b) => a.time - b.time);
     const entries = this.#conversation.entries();
     const known = this.#keys;
     const keys = this.#keys = new Map(entries.filter(x => x.counter).map(x => [clientId(x), x.key]));
@@ -483,10 +518,14 @@ export class View extends Emitter<{ change: readonly Shown[] }> {
       const key = keys.get(id) ?? `${seq || id}`;
       const receipt = message.sender !== this.#chat.user || !seq ? undefined
         : others.some(x => x.read >= seq) ? "read" : others.some(x => x.delivered >= seq) ? "delivered" : "sent";
-      let row = this.#rows.get(message);
+      const [before, signedWith] = this.#rows.get(message) ?? [];
       const shown = marked(message, this.#conversation.sealed);
-      if (row?.key !== key || row.receipt !== receipt || (row as Said).protection !== (shown as Said).protection)
-        this.#rows.set(message, row = { ...shown, key, receipt } as Shown);
+      const isSame =
+        before?.key === key && before.receipt === receipt && (before as Said).protection === (shown as Said).protection;
+      if (isSame && signedWith === tickets)
+        return before;
+      const row = withLinks(isSame ? before : { ...shown, key, receipt } as Shown, tickets);
+      this.#rows.set(message, [row, tickets]);
       return row;
     });
     const arrived = new Set(entries[0] && [...stored, ...this.#records.values()].map(x => clientId(x.client_id)));

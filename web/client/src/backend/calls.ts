@@ -150,6 +150,15 @@ export class Backend extends Transport {
     });
   }
 
+  /** Lists the open rooms of a directory, with member counts. */
+  async browseRooms(
+    options?: CallOptions & api.BrowseRoomsQuery,
+  ): Promise<api.ActiveRooms> {
+    return this.call({
+      method: "GET", path: path`/v1/directory/open-rooms`, options,
+    });
+  }
+
   /** Shows whether users are online. */
   async getPresence(
     options: CallOptions & api.GetPresenceQuery,
@@ -654,6 +663,15 @@ export class Backend extends Transport {
     });
   }
 
+  /** Takes one or all messages of a user off the screens of a live room. */
+  async clearLiveMessages(
+    room: string, member: string, options?: CallOptions & api.ClearLiveMessagesQuery,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/rooms/${room}/live-messages/${member}`, options,
+    });
+  }
+
   /** Bans a user, and can recall the user's recent messages. */
   async ban(
     room: string, member: string, body: api.BanBody, options?: CallOptions,
@@ -762,12 +780,30 @@ export class Backend extends Transport {
     });
   }
 
+  /** Creates the managed room with the app's key, or updates the given settings. */
+  async upsertRoom(
+    room: string, body: api.UpsertRoomBody, options?: CallOptions,
+  ): Promise<api.Room> {
+    return this.call({
+      method: "PUT", path: path`/v1/rooms/${room}/settings`, json: body, options,
+    });
+  }
+
   /** Issues a short token for a user, and creates the account if it does not exist. */
   async issueToken(
     name: string, body: api.IssueTokenBody, options?: CallOptions,
   ): Promise<api.ShortToken> {
     return this.call({
       method: "POST", path: path`/v1/users/${name}/tokens`, json: body, options,
+    });
+  }
+
+  /** Issues a read-only token for anonymous viewers of watchable rooms. */
+  async issueViewerToken(
+    body: api.IssueViewerTokenBody, options?: CallOptions,
+  ): Promise<api.ShortToken> {
+    return this.call({
+      method: "POST", path: path`/v1/viewer-tokens`, json: body, options,
     });
   }
 
@@ -843,6 +879,24 @@ export class Backend extends Transport {
     });
   }
 
+  /** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
+  async deactivateUser(
+    name: string, options?: CallOptions,
+  ): Promise<api.User> {
+    return this.call({
+      method: "POST", path: path`/v1/users/${name}/deactivate`, options,
+    });
+  }
+
+  /** Lets a deactivated user in again, if the tenant has a free seat. */
+  async reactivateUser(
+    name: string, options?: CallOptions,
+  ): Promise<api.User> {
+    return this.call({
+      method: "POST", path: path`/v1/users/${name}/reactivate`, options,
+    });
+  }
+
   /** Closes an account, and begins to erase its data from the disks of all nodes. */
   async eraseUser(
     name: string, options?: CallOptions,
@@ -858,6 +912,15 @@ export class Backend extends Transport {
   ): Promise<api.Erasure> {
     return this.call({
       method: "GET", path: path`/v1/users/${name}/erasure`, options,
+    });
+  }
+
+  /** Tells how far the deletion of an account has come. */
+  async getUserDeletion(
+    name: string, options?: CallOptions,
+  ): Promise<api.Deletion> {
+    return this.call({
+      method: "GET", path: path`/v1/users/${name}/deletion`, options,
     });
   }
 
@@ -1034,7 +1097,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Creates, suspends or resumes a tenant, or schedules its deletion. */
+  /** Creates, suspends or resumes a tenant. */
   async putTenant(
     tenant: string, body: api.PutTenantBody, options?: CallOptions,
   ): Promise<api.Tenant> {
@@ -1085,6 +1148,42 @@ export class Backend extends Transport {
   ): Promise<api.TenantsPage> {
     return this.call({
       method: "GET", path: path`/v1/tenants`, options,
+    });
+  }
+
+  /** Suspends a tenant, and deletes it after some days; a repeat keeps the date. */
+  async scheduleTenantDeletion(
+    tenant: string, body: api.ScheduleTenantDeletionBody, options?: CallOptions,
+  ): Promise<api.Deletion> {
+    return this.call({
+      method: "PUT", path: path`/v1/tenants/${tenant}/deletion`, json: body, options,
+    });
+  }
+
+  /** Cancels the scheduled deletion of a tenant. */
+  async cancelTenantDeletion(
+    tenant: string, options?: CallOptions,
+  ): Promise<api.Tenant> {
+    return this.call({
+      method: "DELETE", path: path`/v1/tenants/${tenant}/deletion`, options,
+    });
+  }
+
+  /** Tells when the deletion or erasure of a tenant begins, or how far it has come. */
+  async getTenantDeletion(
+    tenant: string, options?: CallOptions,
+  ): Promise<api.Deletion> {
+    return this.call({
+      method: "GET", path: path`/v1/tenants/${tenant}/deletion`, options,
+    });
+  }
+
+  /** Lists the changes of access, keys, settings and tenants, and the exports and deletions. */
+  async listAuditRecords(
+    options?: CallOptions & api.ListAuditRecordsQuery,
+  ): Promise<api.AuditPage> {
+    return this.call({
+      method: "GET", path: path`/v1/audit-records`, options,
     });
   }
 
@@ -1169,6 +1268,42 @@ export class Backend extends Transport {
     });
   }
 
+  /** Changes the given settings of the whole app. */
+  async putSettings(
+    body: api.PutSettingsBody, options?: CallOptions,
+  ): Promise<api.AppSettings> {
+    return this.call({
+      method: "PUT", path: path`/v1/settings`, json: body, options,
+    });
+  }
+
+  /** Shows the settings of the whole app. */
+  async getSettings(
+    options?: CallOptions,
+  ): Promise<api.AppSettings> {
+    return this.call({
+      method: "GET", path: path`/v1/settings`, options,
+    });
+  }
+
+  /** Replaces a word list of the whole app. */
+  async putAppWords(
+    action: string, body: Upload, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "PUT", path: path`/v1/settings/words/${action}`, bytes: body, options,
+    });
+  }
+
+  /** Shows a word list of the whole app. */
+  async getAppWords(
+    action: string, options?: CallOptions,
+  ): Promise<string> {
+    return this.call({
+      method: "GET", path: path`/v1/settings/words/${action}`, options, text: true,
+    });
+  }
+
   /** Lists the cases that reports and word lists have opened. */
   async listCases(
     options?: CallOptions & api.ListCasesQuery,
@@ -1187,12 +1322,48 @@ export class Backend extends Transport {
     });
   }
 
+  /** Deletes a case with its evidence. */
+  async deleteCase(
+    conversation: string, seq: number, options?: CallOptions,
+  ): Promise<void> {
+    return this.call({
+      method: "DELETE", path: path`/v1/conversations/${conversation}/cases/${seq}`, options,
+    });
+  }
+
   /** Dismisses a case, or erases its messages. */
   async decideCase(
     conversation: string, seq: number, body: api.DecideCaseBody, options?: CallOptions,
   ): Promise<api.Case> {
     return this.call({
       method: "POST", path: path`/v1/conversations/${conversation}/cases/${seq}/decision`, json: body, options,
+    });
+  }
+
+  /** Deletes a room or a direct chat, and begins to erase its data from the disks of all nodes. */
+  async eraseConversation(
+    conversation: string, options?: KeyedOptions,
+  ): Promise<api.Deletion> {
+    return this.call({
+      method: "POST", path: path`/v1/conversations/${conversation}/erasure`, options, keyed: true,
+    });
+  }
+
+  /** Tells how far the deletion or erasure of a conversation has come. */
+  async getConversationDeletion(
+    conversation: string, options?: CallOptions,
+  ): Promise<api.Deletion> {
+    return this.call({
+      method: "GET", path: path`/v1/conversations/${conversation}/deletion`, options,
+    });
+  }
+
+  /** Deletes a tenant, and begins to erase its data from the disks of all nodes. */
+  async eraseTenant(
+    tenant: string, options?: CallOptions,
+  ): Promise<api.Deletion> {
+    return this.call({
+      method: "POST", path: path`/v1/tenants/${tenant}/erasure`, options,
     });
   }
 

@@ -4,6 +4,7 @@ import { ParleyError, type ErrorCode } from "../index.js";
 import { backendRetries, backendTimeout, longestWait } from "../limits.js";
 import { throwIfAborted } from "../util/abort.js";
 import { backoff, randomId } from "../util/basics.js";
+import { isTransient, retryAfterOf } from "../wire/http_errors.js";
 import type { Problem } from "./types.js";
 
 export interface BackendOptions {
@@ -56,11 +57,12 @@ export class BackendError extends ParleyError {
   /** The node's problem details, with its id of the `request`. The answer of a proxy has none. */
   readonly problem: Problem | undefined;
 
-  constructor({ status, statusText, headers }: Response, problem?: Problem) {
-    const retryable = problem ? !!problem.retryable : [429, 502, 503, 504].includes(status);
+  constructor(response: Response, problem?: Problem) {
+    const { status, statusText } = response;
+    const retryable = problem ? !!problem.retryable : isTransient(status);
     super(problem?.code as ErrorCode | undefined ?? (retryable ? "retry" : "malformed"),
       problem?.title ?? `the answer is not from a node: HTTP ${status} ${statusText}`.trim(), retryable,
-      Number(headers.get("Retry-After")) * 1000 || 0, problem?.stopped);
+      retryAfterOf(response), problem?.stopped);
     this.status = status;
     this.problem = problem;
   }

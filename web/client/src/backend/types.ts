@@ -5,7 +5,8 @@ import type {
   ConversationList, CounterInput, DeviceKind, ErrorCode, FeedBatch, FileFilter, FileInput, HistoryAccess, Id,
   ImportedBanInput, ImportedMessageInput, LocationInput, MemberList, MemberStateInput, MentionSpanInput, Message,
   NoticePlaceInput, Notify, PollInput, Profile, PushSubscriptionInput, PushTextInput, PushWordsInput, Reason,
-  RetentionInput, Role, RosterEntryInput, SealedInput, Time, TimeInput, TimeOrForever, TypedRoleInput, Visibility,
+  Registration, RetentionInput, Role, RosterEntryInput, SealedInput, SkippedEvents, Time, TimeInput, TimeOrForever,
+  TypedRoleInput, Visibility,
 } from "../wire/json.js";
 
 export type * from "../wire/json.js";
@@ -350,6 +351,14 @@ export type IssueTokenBody = {
   device?: string;
 };
 
+/** Issues a read-only token for anonymous viewers of watchable rooms. */
+export type IssueViewerTokenBody = {
+  /** The rooms that its holders may watch, at most 16. */
+  rooms: Id[];
+  /** How long the token is valid, at most a day. The default is an hour. */
+  seconds?: number;
+};
+
 /** The features and limits of a node. */
 export type Limits = {
   /** The node's program and its version. */
@@ -426,7 +435,7 @@ export type MakeLinkBody = {
 
 /** Marks all messages up to the given seq as read. */
 export type MarkReadBody = {
-  /** The seq of the message, which is its number in the conversation. */
+  /** The seq of the last message that the user has read. */
   seq: number;
 };
 
@@ -542,6 +551,16 @@ export type PutRoomTypeBody = {
   threads_apart?: boolean;
   /** Every message causes push notifications, also in a room of more than 256 members. */
   push_every_message?: boolean;
+  /**
+   * One of `roles`. With it, non-members may watch the open rooms of this type, and have those permissions of the role
+   * that let them write, react and see the members.
+   */
+  watcher_role?: string;
+  /**
+   * Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`. The other fields override
+   * them, and a role replaces the preset's role of the same name.
+   */
+  preset?: string;
 };
 
 /** Makes a managed room equal to a roster, and creates it if the path has its key. */
@@ -558,11 +577,28 @@ export type PutRosterBody = {
   directory?: string;
 };
 
-/** Creates, suspends or resumes a tenant, or schedules its deletion. */
+/** Changes the given settings of the whole app. */
+export type PutSettingsBody = {
+  /** With `closed`, only backends, operators and JWTs create accounts. */
+  registration?: Registration;
+  /** The directory of new users and rooms outside of tenants. Users who register get none. */
+  directory?: string;
+  /** The type of new rooms that are created without one. */
+  room_type?: string;
+  /** The visibility of new users' presence, until they change it. */
+  presence?: Visibility;
+  /** Turns on the search for messages, and indexes the earlier ones. */
+  search?: boolean;
+};
+
+/** Creates, suspends or resumes a tenant. */
 export type PutTenantBody = {
   /** The tenant's users and bound keys are disconnected, and cannot log in. */
   suspended?: boolean;
-  /** Suspends the tenant, and deletes it so many days from now. A request without it cancels that. */
+  /**
+   * Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A request without it cancels
+   * that.
+   */
   delete_after_days?: number;
 };
 
@@ -572,6 +608,8 @@ export type PutUserBody = {
   display_name?: string;
   /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
+  /** The user chose this avatar, so the profile does not get `avatar_trusted`. */
+  avatar_from_user?: boolean;
   /** A locked user cannot log in. This field does not change a lock that an operator has set. */
   locked?: boolean;
   /** A confined user takes part in the conversations that a backend opens, and reaches nobody else. */
@@ -590,6 +628,8 @@ export type PutUserBody = {
   locked_until?: TimeOrForever;
   /** The name of the user's profile of rights, or an empty text for the default one. */
   rights?: string;
+  /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
+  moderator?: boolean;
 };
 
 /** Creates an account. */
@@ -661,6 +701,12 @@ export type ScheduleMessageBody = {
   poll?: PollInput;
   /** The reply also stands in the timeline of a room whose type keeps threads apart. */
   also_in_room?: boolean;
+};
+
+/** Suspends a tenant, and deletes it after some days; a repeat keeps the date. */
+export type ScheduleTenantDeletionBody = {
+  /** The deletion begins so many days from now. Another number than before sets a new date. */
+  after_days: number;
 };
 
 /** Searches your conversations, the most recently active first. */
@@ -814,6 +860,8 @@ export type SetPushBody = {
   /** FCM sends data messages to this Android device, and the app shows the notifications itself. */
   data_only?: boolean;
   words?: PushWordsInput;
+  /** The badge of this device also counts mentions in thread-only replies. */
+  thread_mentions?: boolean;
 };
 
 /** Sets your quiet hours, or removes them if the object is empty. */
@@ -863,6 +911,45 @@ export type Upload = {
   sha256: Bytes;
   /** The size of the file in bytes. */
   size: number;
+};
+
+/** Creates the managed room with the app's key, or updates the given settings. */
+export type UpsertRoomBody = {
+  /** The names of the users to add. The creator is a member too, unless the room is managed. */
+  members?: string[];
+  /** The name of the room's type. Only backends give one. */
+  type?: string;
+  title?: string;
+  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
+  directory?: string;
+  history?: HistoryAccess;
+  /** A text that all members see. An empty text removes the announcement. */
+  announcement?: string;
+  /** In a quiet room only admins may write. */
+  quiet?: boolean;
+  /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
+  keep?: RetentionInput;
+  /** The lowest role that may invite. */
+  inviters?: Role;
+  /** The number of seconds that a member must wait between two messages. */
+  slow?: number;
+  /** The number of seconds that a new member must wait before writing. */
+  newcomers?: number;
+  /** Every member may send with `mention_all`, and not only admins. */
+  members_mention_all?: boolean;
+  /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
+  data?: AppData;
+  /** The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API key. */
+  tags?: string[];
+  /** Any member may seal the managed room. This field needs an API key. */
+  sealable?: boolean;
+  /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+  picture?: Base64;
+  access?: Access;
+  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
+  live?: boolean;
+  /** The room is sealed from its first message. It cannot be live or have shared history. */
+  sealed?: boolean;
 };
 
 /** Replaces your vote in a poll. */
@@ -918,6 +1005,15 @@ export type FindRoomsQuery = {
   prefix: string;
   /** The directory to search. Only services name one; users search the directory in which they are listed. */
   directory?: string;
+};
+
+export type BrowseRoomsQuery = {
+  /** Only services name a directory; users browse the one in which they are listed. */
+  directory?: string;
+  /** The `next` of the previous answer. Leave it out to get the first page. */
+  page?: Bytes;
+  /** The greatest number of rooms on the page, up to 256. The default is 50. */
+  limit?: number;
 };
 
 export type GetPresenceQuery = {
@@ -986,6 +1082,8 @@ export type ListMessagesQuery = {
    * reactions and recalls are left out. It needs the feature `exact_list`.
    */
   folded?: boolean;
+  /** The events that a folded page leaves out. */
+  skip?: SkippedEvents;
 };
 
 export type RemoveMessageQuery = {
@@ -1080,6 +1178,10 @@ export type ListConversationsQuery = {
   current?: boolean;
   /** Each row includes its `preview`. It needs the feature `exact_list`. */
   previews?: boolean;
+  /** Each row includes its `preview`, and no `last`. It needs the feature `compact`. */
+  compact?: boolean;
+  /** Orders and pages the list by `sort_time`, and not by `active`. Over HTTP this is the default. */
+  by_sort_time?: boolean;
 };
 
 export type SearchMessagesQuery = {
@@ -1149,6 +1251,16 @@ export type ListMembersQuery = {
    * app's data of memberships and profiles.
    */
   with?: string[];
+  /**
+   * Lists only the members whose name or display name has words that begin with these. The page includes their
+   * profiles.
+   */
+  prefix?: string;
+};
+
+export type ClearLiveMessagesQuery = {
+  /** The `time` of one message. Without it, all messages of the authors are cleared. */
+  time?: TimeInput;
 };
 
 export type GetRoomLogQuery = {
@@ -1254,6 +1366,24 @@ export type ListTenantsQuery = {
   /** The `next` of the previous answer. Leave it out to get the first page. */
   page?: string;
   /** The greatest number of entries on the page, up to 256. */
+  limit?: number;
+};
+
+export type ListAuditRecordsQuery = {
+  /**
+   * Only the records of this tenant, which may have been deleted. By default it is the tenant of the request, and
+   * without one the answer has all records.
+   */
+  tenant?: string;
+  /** Only the records whose target is this user, who may have been deleted. */
+  user?: string;
+  /** Only records from this time on. */
+  since?: TimeInput;
+  /** Only records before this time. */
+  until?: TimeInput;
+  /** The `next` of the previous answer, or the `id` of a record. The page begins behind it. */
+  page?: Bytes;
+  /** The most records in the page: up to 100, which is the default. */
   limit?: number;
 };
 

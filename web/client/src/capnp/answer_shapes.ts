@@ -40,10 +40,11 @@ export const shapes: Record<string, (x: never, out: Output) => object | undefine
   }),
 
   // A page has one list, and its last row names the next page.
-  NextPage(x: { more: boolean }) {
+  NextPage(x: { more: boolean; by_sort_time?: boolean }) {
     const last = x.more ? (Object.values<unknown>(x).find(Array.isArray) as Row[]).at(-1) : undefined;
     return last && {
-      next: "id" in last ? `${idToHex(last.id)}.${last.active}.${+last.pinned}`
+      next: "id" in last
+        ? `${idToHex(last.id)}.${x.by_sort_time ? last.sort_time : last.active}.${+last.pinned + 2 * +!!x.by_sort_time}`
         : "room" in last ? last.room : last.user,
     };
   },

@@ -113,11 +113,11 @@ export const shapes: Record<string, (x: FieldReader, read: Read, type: Struct) =
   },
 
   ListPlace(x): Init<schema.ClientFrame_ConversationsRequest> {
-    const page = x.matching("page", /^([\da-f]{32}\.\d+\.[01])?$/, "the 'next' of an answer");
-    const [id, active, pinned] = page.split(".");
+    const page = x.matching("page", /^([\da-f]{32}\.\d+\.[0-3])?$/, "the 'next' of an answer");
+    const [id, time, flags] = page.split(".");
     return {
       which: x.word("which", schema.ClientFrame_ConversationsRequest_Which, "shown"),
-      ...id && { after: idFromHex(id), active: BigInt(active!), pinned: pinned === "1" },
+      ...id && { after: idFromHex(id), active: BigInt(time!), pinned: !!(+flags! & 1), by_sort_time: +flags! > 1 },
     };
   },
   PageBefore: x => x.has("page") ? { before: x.uint64("page") } : {},

@@ -25,6 +25,17 @@ export const Annotation: Struct<Annotation> =
     picture: { optional: true },
   });
 
+export interface AppSettings {
+  registration: Registration; directory: string; room_type: string; presence: Visibility; search: boolean;
+}
+export const AppSettings: Struct<AppSettings> =
+  struct(1, 2, 0, () => [
+    ["registration", Registration, 0], ["directory", "Text", 0], ["room_type", "Text", 1], ["presence", Visibility, 1],
+    ["search", "Bool", 32],
+  ], {
+    directory: { optional: true }, room_type: { optional: true },
+  });
+
 export type Audience =
   typeof Audience.names[number] | "unknown";
 export const Audience = { names: [
@@ -40,7 +51,7 @@ export const CaseDecision = { names: [
 export interface ClientFrame {
   request_id: bigint; none?: null; hello?: ClientFrame_Hello; register?: ClientFrame_Register;
   login?: ClientFrame_Login; logout?: null; change_password?: ClientFrame_ChangePassword;
-  import_account?: ClientFrame_ImportAccount; send?: ClientFrame_Send; ack?: ClientFrame_Ack; read?: Cursor;
+  import_account?: ClientFrame_ImportAccount; send?: ClientFrame_Send; ack?: ClientFrame_Ack; read?: ClientFrame_Read;
   conversations?: ClientFrame_ConversationsRequest; history?: ClientFrame_HistoryRequest;
   create_room?: ClientFrame_CreateRoom; invite?: ClientFrame_MemberChange; kick?: ClientFrame_MemberChange; join?: Id;
   leave?: Id; members?: ClientFrame_MembersRequest; ping?: null; pong?: null; revise?: ClientFrame_Revise;
@@ -78,14 +89,22 @@ export interface ClientFrame {
   query_rooms?: ClientFrame_QueryRooms; delivery?: ClientFrame_DeliveryRequest;
   delete_conversation?: ClientFrame_DeleteConversation; export_user?: ClientFrame_ExportUser;
   erase_user?: ClientFrame_ErasureRequest; get_erasure?: ClientFrame_ErasureRequest; usage?: ClientFrame_UsageRequest;
-  put_quotas?: ClientFrame_PutQuotas;
+  put_quotas?: ClientFrame_PutQuotas; get_user_deletion?: ClientFrame_ErasureRequest;
+  erase_conversation?: ClientFrame_DeleteConversation; get_conversation_deletion?: ClientFrame_DeletionRequest;
+  erase_tenant?: ClientFrame_TenantRequest; get_tenant_deletion?: ClientFrame_TenantRequest;
+  delete_case?: ClientFrame_DeleteCase; schedule_tenant_deletion?: ClientFrame_ScheduleTenantDeletion;
+  cancel_tenant_deletion?: ClientFrame_TenantRequest; deactivate_user?: ClientFrame_ActivationRequest;
+  reactivate_user?: ClientFrame_ActivationRequest; audit_records?: ClientFrame_AuditRequest;
+  watch?: ClientFrame_WatchRequest; unwatch?: ClientFrame_WatchRequest; browse_rooms?: ClientFrame_BrowseRooms;
+  issue_viewer_token?: ClientFrame_IssueViewerToken; clear_live?: ClientFrame_ClearLive; put_settings?: AppSettings;
+  settings?: null; put_app_words?: ClientFrame_PutAppWords; app_words?: ClientFrame_AppWordsRequest;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
     ["request_id", "BigUint64", 0], ["none", "Void", 0, 0], ["hello", ClientFrame_Hello, 0, 1],
     ["register", ClientFrame_Register, 0, 2], ["login", ClientFrame_Login, 0, 3], ["logout", "Void", 0, 4],
     ["change_password", ClientFrame_ChangePassword, 0, 5], ["import_account", ClientFrame_ImportAccount, 0, 6],
-    ["send", ClientFrame_Send, 0, 7], ["ack", ClientFrame_Ack, 0, 8], ["read", Cursor, 0, 9],
+    ["send", ClientFrame_Send, 0, 7], ["ack", ClientFrame_Ack, 0, 8], ["read", ClientFrame_Read, 0, 9],
     ["conversations", ClientFrame_ConversationsRequest, 0, 10], ["history", ClientFrame_HistoryRequest, 0, 11],
     ["create_room", ClientFrame_CreateRoom, 0, 12], ["invite", ClientFrame_MemberChange, 0, 13],
     ["kick", ClientFrame_MemberChange, 0, 14], ["join", Id, 0, 15], ["leave", Id, 0, 16],
@@ -138,10 +157,22 @@ export const ClientFrame: Struct<ClientFrame> =
     ["delivery", ClientFrame_DeliveryRequest, 0, 119], ["delete_conversation", ClientFrame_DeleteConversation, 0, 120],
     ["export_user", ClientFrame_ExportUser, 0, 121], ["erase_user", ClientFrame_ErasureRequest, 0, 122],
     ["get_erasure", ClientFrame_ErasureRequest, 0, 123], ["usage", ClientFrame_UsageRequest, 0, 124],
-    ["put_quotas", ClientFrame_PutQuotas, 0, 125],
+    ["put_quotas", ClientFrame_PutQuotas, 0, 125], ["get_user_deletion", ClientFrame_ErasureRequest, 0, 126],
+    ["erase_conversation", ClientFrame_DeleteConversation, 0, 127],
+    ["get_conversation_deletion", ClientFrame_DeletionRequest, 0, 128],
+    ["erase_tenant", ClientFrame_TenantRequest, 0, 129], ["get_tenant_deletion", ClientFrame_TenantRequest, 0, 130],
+    ["delete_case", ClientFrame_DeleteCase, 0, 131],
+    ["schedule_tenant_deletion", ClientFrame_ScheduleTenantDeletion, 0, 132],
+    ["cancel_tenant_deletion", ClientFrame_TenantRequest, 0, 133],
+    ["deactivate_user", ClientFrame_ActivationRequest, 0, 134],
+    ["reactivate_user", ClientFrame_ActivationRequest, 0, 135], ["audit_records", ClientFrame_AuditRequest, 0, 136],
+    ["watch", ClientFrame_WatchRequest, 0, 137], ["unwatch", ClientFrame_WatchRequest, 0, 138],
+    ["browse_rooms", ClientFrame_BrowseRooms, 0, 139], ["issue_viewer_token", ClientFrame_IssueViewerToken, 0, 140],
+    ["clear_live", ClientFrame_ClearLive, 0, 141], ["put_settings", AppSettings, 0, 142], ["settings", "Void", 0, 143],
+    ["put_app_words", ClientFrame_PutAppWords, 0, 144], ["app_words", ClientFrame_AppWordsRequest, 0, 145],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
-    read: { member: "to" }, join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
+    join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
     set_profile: { member: "shown" }, profile: { member: "name", form: "name" }, ticket_login: { json: "" },
     act_for: { member: "name", form: "name" }, close_account: { member: "name", form: "name" },
     resolve: { member: "text" }, get_room: { member: "room" },
@@ -154,6 +185,16 @@ export const ClientFrame_Ack: Struct<ClientFrame_Ack> =
   struct(0, 1, 0, () => [
     ["cursors", { list: Cursor }, 0],
   ]);
+
+export interface ClientFrame_ActivationRequest {
+  name: string;
+}
+export const ClientFrame_ActivationRequest: Struct<ClientFrame_ActivationRequest> =
+  struct(0, 1, 0, () => [
+    ["name", "Text", 0],
+  ], {
+    name: { required: true, form: "name" },
+  });
 
 export interface ClientFrame_AddOutsiders {
   room: Id; outsiders: string[];
@@ -176,6 +217,28 @@ export const ClientFrame_Annotate: Struct<ClientFrame_Annotate> =
     picture: { optional: true, form: "base64" },
   });
 
+export interface ClientFrame_AppWordsRequest {
+  action: WordAction;
+}
+export const ClientFrame_AppWordsRequest: Struct<ClientFrame_AppWordsRequest> =
+  struct(1, 0, 0, () => [
+    ["action", WordAction, 0],
+  ], {
+    action: { required: true },
+  });
+
+export interface ClientFrame_AuditRequest {
+  tenant: string; since: bigint; until: bigint; page: Uint8Array; limit: number; user: string;
+}
+export const ClientFrame_AuditRequest: Struct<ClientFrame_AuditRequest> =
+  struct(3, 3, 0, () => [
+    ["tenant", "Text", 0], ["since", "BigInt64", 0], ["until", "BigInt64", 1], ["page", "Data", 1],
+    ["limit", "Uint32", 4], ["user", "Text", 2],
+  ], {
+    tenant: { optional: true }, since: { optional: true }, until: { optional: true }, page: { optional: true },
+    user: { optional: true, form: "name" },
+  });
+
 export interface ClientFrame_BlocksRequest {
   name: string; after: Id; limit: number;
 }
@@ -194,6 +257,16 @@ export const ClientFrame_Broadcast: Struct<ClientFrame_Broadcast> =
     ["counter", "BigUint64", 0], ["previous", "BigUint64", 1], ["content", Content, 0],
   ], {
     counter: { form: "own_counter" }, previous: { form: "decimal" }, content: { flat: true },
+  });
+
+export interface ClientFrame_BrowseRooms {
+  directory: string; page: Uint8Array; limit: number;
+}
+export const ClientFrame_BrowseRooms: Struct<ClientFrame_BrowseRooms> =
+  struct(1, 2, 0, () => [
+    ["directory", "Text", 0], ["page", "Data", 1], ["limit", "Uint32", 0],
+  ], {
+    directory: { optional: true }, page: { optional: true },
   });
 
 export interface ClientFrame_CaseRequest {
@@ -268,18 +341,20 @@ export interface ClientFrame_ChangeRoom {
   room: Id; title?: string; announcement?: string; access?: Access; quiet?: boolean; transfer?: string; dissolve?: null;
   keep?: Retention; claim?: null; inviters?: Role; slow?: number; newcomers?: number; history?: HistoryAccess;
   managed?: null; data?: string; tags?: string[]; directory?: string; sealable?: boolean; members_mention_all?: boolean;
-  type?: string; picture?: Uint8Array;
+  type?: string; picture?: Uint8Array; if_changed: boolean;
 }
 export const ClientFrame_ChangeRoom: Struct<ClientFrame_ChangeRoom> =
-  struct(1, 2, 0, () => [
+  struct(2, 2, 0, () => [
     ["room", Id, 0], ["title", "Text", 1, 0], ["announcement", "Text", 1, 1], ["access", Access, 1, 2],
     ["quiet", "Bool", 16, 3], ["transfer", "Text", 1, 4], ["dissolve", "Void", 0, 5], ["keep", Retention, 1, 6],
     ["claim", "Void", 0, 7], ["inviters", Role, 1, 8], ["slow", "Uint32", 1, 9], ["newcomers", "Uint32", 1, 10],
     ["history", HistoryAccess, 1, 11], ["managed", "Void", 0, 12], ["data", "Text", 1, 13],
     ["tags", { list: "Text" }, 1, 14], ["directory", "Text", 1, 15], ["sealable", "Bool", 16, 16],
     ["members_mention_all", "Bool", 16, 17], ["type", "Text", 1, 18], ["picture", "Data", 1, 19],
+    ["if_changed", "Bool", 64],
   ], {
     transfer: { json: "owner", form: "name" }, data: { form: "json" }, picture: { form: "base64" },
+    if_changed: { optional: true },
   });
 
 export interface ClientFrame_ChangeThread {
@@ -290,6 +365,16 @@ export const ClientFrame_ChangeThread: Struct<ClientFrame_ChangeThread> =
     ["conversation", Id, 0], ["root", "BigUint64", 0], ["read", "BigUint64", 1, 0], ["following", "Bool", 64, 1],
   ], {
     root: { required: true },
+  });
+
+export interface ClientFrame_ClearLive {
+  room: Id; members: string[]; time: bigint;
+}
+export const ClientFrame_ClearLive: Struct<ClientFrame_ClearLive> =
+  struct(1, 2, 0, () => [
+    ["room", Id, 0], ["members", { list: "Text" }, 1], ["time", "BigInt64", 0],
+  ], {
+    members: { required: true }, time: { optional: true },
   });
 
 export interface ClientFrame_Commit {
@@ -363,19 +448,20 @@ export const ClientFrame_ContactsRequest_Which = { names: [
 export interface ClientFrame_ConversationsRequest {
   after: Id; limit: number; which: ClientFrame_ConversationsRequest_Which; active: bigint; pinned: boolean;
   with: string[]; tag: string; unread: boolean; with_cursor: boolean; changed_since: string; tags: string[];
-  title: string; current: boolean; previews: boolean;
+  title: string; current: boolean; previews: boolean; compact: boolean; by_sort_time: boolean;
 }
 export const ClientFrame_ConversationsRequest: Struct<ClientFrame_ConversationsRequest> =
   struct(2, 6, 0, () => [
     ["after", Id, 0], ["limit", "Uint32", 0], ["which", ClientFrame_ConversationsRequest_Which, 2],
     ["active", "BigInt64", 1], ["pinned", "Bool", 48], ["with", { list: "Text" }, 1], ["tag", "Text", 2],
     ["unread", "Bool", 49], ["with_cursor", "Bool", 50], ["changed_since", "Text", 3], ["tags", { list: "Text" }, 4],
-    ["title", "Text", 5], ["current", "Bool", 51], ["previews", "Bool", 52],
+    ["title", "Text", 5], ["current", "Bool", 51], ["previews", "Bool", 52], ["compact", "Bool", 53],
+    ["by_sort_time", "Bool", 54],
   ], {
     $: { shape: "ListPlace" }, after: { json: "" }, which: { json: "" }, active: { json: "" }, pinned: { json: "" },
     with: { optional: true }, tag: { optional: true }, unread: { optional: true }, with_cursor: { optional: true },
     changed_since: { optional: true }, tags: { optional: true }, title: { optional: true }, current: { optional: true },
-    previews: { optional: true },
+    previews: { optional: true }, compact: { optional: true }, by_sort_time: { optional: true },
   });
 
 export type ClientFrame_ConversationsRequest_Which =
@@ -414,6 +500,16 @@ export const ClientFrame_DecideCase: Struct<ClientFrame_DecideCase> =
     seq: { required: true }, decision: { required: true }, tell: { optional: true },
   });
 
+export interface ClientFrame_DeleteCase {
+  conversation: Id; seq: bigint;
+}
+export const ClientFrame_DeleteCase: Struct<ClientFrame_DeleteCase> =
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0],
+  ], {
+    seq: { required: true },
+  });
+
 export interface ClientFrame_DeleteConversation {
   conversation: Id; counter: bigint;
 }
@@ -423,6 +519,14 @@ export const ClientFrame_DeleteConversation: Struct<ClientFrame_DeleteConversati
   ], {
     counter: { form: "own_counter" },
   });
+
+export interface ClientFrame_DeletionRequest {
+  conversation: Id;
+}
+export const ClientFrame_DeletionRequest: Struct<ClientFrame_DeletionRequest> =
+  struct(0, 1, 0, () => [
+    ["conversation", Id, 0],
+  ]);
 
 export interface ClientFrame_DeliveryRequest {
   conversation: Id; seq: bigint; name: string;
@@ -597,16 +701,24 @@ export const ClientFrame_Hide: Struct<ClientFrame_Hide> =
 export interface ClientFrame_HistoryRequest {
   conversation: Id; from: bigint; to: bigint; limit: number; back: boolean; since: bigint; until: bigint;
   shared: boolean; with: string[]; thread: bigint; pinned: boolean; folded: boolean;
+  skip: ClientFrame_HistoryRequest_Skip;
 }
 export const ClientFrame_HistoryRequest: Struct<ClientFrame_HistoryRequest> =
   struct(6, 2, 0, () => [
     ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1], ["limit", "Uint32", 4],
     ["back", "Bool", 160], ["since", "BigInt64", 3], ["until", "BigInt64", 4], ["shared", "Bool", 161],
     ["with", { list: "Text" }, 1], ["thread", "BigUint64", 5], ["pinned", "Bool", 162], ["folded", "Bool", 163],
+    ["skip", ClientFrame_HistoryRequest_Skip, 11],
   ], {
     until: { form: "end_time" }, shared: { optional: true }, with: { optional: true }, thread: { optional: true },
-    pinned: { optional: true }, folded: { optional: true },
+    pinned: { optional: true }, folded: { optional: true }, skip: { optional: true },
   });
+
+export type ClientFrame_HistoryRequest_Skip =
+  typeof ClientFrame_HistoryRequest_Skip.names[number] | "unknown";
+export const ClientFrame_HistoryRequest_Skip = { names: [
+  "none", "hidden", "members", "events",
+] } as const;
 
 export interface ClientFrame_ImportAccount {
   name: string; temporary: boolean; id: string;
@@ -697,6 +809,16 @@ export const ClientFrame_IssueToken: Struct<ClientFrame_IssueToken> =
     name: { form: "name", optional: true }, id: { optional: true }, device: { optional: true },
   });
 
+export interface ClientFrame_IssueViewerToken {
+  rooms: Id[]; seconds: number;
+}
+export const ClientFrame_IssueViewerToken: Struct<ClientFrame_IssueViewerToken> =
+  struct(1, 1, 0, () => [
+    ["rooms", { list: Id }, 0], ["seconds", "Uint32", 0],
+  ], {
+    rooms: { required: true },
+  });
+
 export interface ClientFrame_KeepFile {
   conversation: Id; seq: bigint; index: number; thumbnail: boolean;
 }
@@ -739,18 +861,19 @@ export const ClientFrame_LinksRequest: Struct<ClientFrame_LinksRequest> =
 export interface ClientFrame_Login {
   name: string; password?: string; token?: Uint8Array; resume: Cursor[]; kind: DeviceKind; label: string; jwt?: string;
   device: string; temporary: boolean; incarnation: Uint8Array; takes_ticket_key: boolean; tenant: string;
-  row_updates: boolean; max_backlog: number;
+  row_updates: boolean; max_backlog: number; compact: boolean; profiles: boolean;
 }
 export const ClientFrame_Login: Struct<ClientFrame_Login> =
   struct(2, 7, 0, () => [
     ["name", "Text", 0], ["password", "Text", 1, 0], ["token", "Data", 1, 1], ["resume", { list: Cursor }, 2],
     ["kind", DeviceKind, 1], ["label", "Text", 3], ["jwt", "Text", 1, 2], ["device", "Text", 4],
     ["temporary", "Bool", 32], ["incarnation", "Data", 5], ["takes_ticket_key", "Bool", 33], ["tenant", "Text", 6],
-    ["row_updates", "Bool", 34], ["max_backlog", "Uint32", 2],
+    ["row_updates", "Bool", 34], ["max_backlog", "Uint32", 2], ["compact", "Bool", 35], ["profiles", "Bool", 36],
   ], {
     $: { shape: "Credentials" }, resume: { json: "" }, device: { optional: true }, temporary: { optional: true },
     incarnation: { optional: true }, takes_ticket_key: { json: "" }, tenant: { optional: true },
-    row_updates: { optional: true }, max_backlog: { optional: true },
+    row_updates: { optional: true }, max_backlog: { optional: true }, compact: { optional: true },
+    profiles: { optional: true },
   });
 
 export interface ClientFrame_MemberChange {
@@ -764,14 +887,14 @@ export const ClientFrame_MemberChange: Struct<ClientFrame_MemberChange> =
   });
 
 export interface ClientFrame_MembersRequest {
-  room: Id; after: Id; limit: number; which: ClientFrame_MembersRequest_Which; with: string[];
+  room: Id; after: Id; limit: number; which: ClientFrame_MembersRequest_Which; with: string[]; prefix: string;
 }
 export const ClientFrame_MembersRequest: Struct<ClientFrame_MembersRequest> =
-  struct(1, 3, 0, () => [
+  struct(1, 4, 0, () => [
     ["room", Id, 0], ["after", Id, 1], ["limit", "Uint32", 0], ["which", ClientFrame_MembersRequest_Which, 2],
-    ["with", { list: "Text" }, 2],
+    ["with", { list: "Text" }, 2], ["prefix", "Text", 3],
   ], {
-    after: { json: "page", optional: true, form: "page" }, with: { optional: true },
+    after: { json: "page", optional: true, form: "page" }, with: { optional: true }, prefix: { optional: true },
   });
 
 export type ClientFrame_MembersRequest_Which =
@@ -877,6 +1000,16 @@ export const ClientFrame_Pull: Struct<ClientFrame_Pull> =
     feed: { required: true }, shard: { form: "feed" },
   });
 
+export interface ClientFrame_PutAppWords {
+  action: WordAction; lines: string;
+}
+export const ClientFrame_PutAppWords: Struct<ClientFrame_PutAppWords> =
+  struct(1, 1, 0, () => [
+    ["action", WordAction, 0], ["lines", "Text", 0],
+  ], {
+    action: { required: true },
+  });
+
 export interface ClientFrame_PutFile {
   hash: Uint8Array; size: bigint; offset: bigint; data: Uint8Array; unnamed: boolean; found: Uint8Array;
 }
@@ -912,28 +1045,31 @@ export const ClientFrame_PutTenant: Struct<ClientFrame_PutTenant> =
 
 export interface ClientFrame_PutUser {
   name: string; id: string; profile: Profile; locked: boolean; changes: ClientFrame_PutUser_Changes; confined: boolean;
-  directory: string; data: string; locked_until: bigint; rights: string;
+  directory: string; data: string; locked_until: bigint; rights: string; moderator: boolean; avatar_from_user: boolean;
 }
 export const ClientFrame_PutUser: Struct<ClientFrame_PutUser> =
   struct(2, 7, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0],
     ["changes", ClientFrame_PutUser_Changes, 3], ["confined", "Bool", 1], ["directory", "Text", 4], ["data", "Text", 5],
-    ["locked_until", "BigInt64", 1], ["rights", "Text", 6],
+    ["locked_until", "BigInt64", 1], ["rights", "Text", 6], ["moderator", "Bool", 2], ["avatar_from_user", "Bool", 3],
   ], {
     name: { form: "name", optional: true }, id: { optional: true }, profile: { flat: true },
     confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
-    locked_until: { optional: true, form: "end_of_mute" }, rights: { optional: true },
+    locked_until: { optional: true, form: "end_of_mute" }, rights: { optional: true }, moderator: { optional: true },
+    avatar_from_user: { optional: true },
   });
 
 export interface ClientFrame_PutUser_Changes {
   display_name: boolean; avatar: boolean; locked: boolean; confined: boolean; directory: boolean; rights: boolean;
+  moderator: boolean;
 }
 export const ClientFrame_PutUser_Changes: Struct<ClientFrame_PutUser_Changes> =
   struct(1, 0, 0, () => [
     ["display_name", "Bool", 0], ["avatar", "Bool", 1], ["locked", "Bool", 2], ["confined", "Bool", 3],
-    ["directory", "Bool", 4], ["rights", "Bool", 5],
+    ["directory", "Bool", 4], ["rights", "Bool", 5], ["moderator", "Bool", 6],
   ], {
     confined: { optional: true }, directory: { optional: true }, rights: { optional: true },
+    moderator: { optional: true },
   });
 
 export interface ClientFrame_PutWords {
@@ -966,6 +1102,16 @@ export const ClientFrame_ReactionsRequest: Struct<ClientFrame_ReactionsRequest> 
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["after", Id, 1], ["limit", "Uint32", 2], ["votes", "Bool", 96],
   ], {
     seq: { required: true }, after: { json: "page", optional: true, form: "page" }, votes: { optional: true },
+  });
+
+export interface ClientFrame_Read {
+  conversation: Id; seq: bigint; compact: boolean;
+}
+export const ClientFrame_Read: Struct<ClientFrame_Read> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0], ["compact", "Bool", 64],
+  ], {
+    seq: { required: true }, compact: { optional: true },
   });
 
 export interface ClientFrame_ReadersRequest {
@@ -1071,6 +1217,16 @@ export const ClientFrame_Schedule: Struct<ClientFrame_Schedule> =
   ], {
     $: { shape: "Addressee" }, conversation: { json: "" }, user: { json: "" }, counter: { form: "own_counter" },
     at: { required: true }, content: { flat: true },
+  });
+
+export interface ClientFrame_ScheduleTenantDeletion {
+  tenant: string; after_days: number;
+}
+export const ClientFrame_ScheduleTenantDeletion: Struct<ClientFrame_ScheduleTenantDeletion> =
+  struct(1, 1, 0, () => [
+    ["tenant", "Text", 0], ["after_days", "Uint32", 0],
+  ], {
+    tenant: { required: true }, after_days: { required: true, form: "positive" },
   });
 
 export interface ClientFrame_ScheduledRequest {
@@ -1188,15 +1344,17 @@ export const ClientFrame_SetPrivacy: Struct<ClientFrame_SetPrivacy> =
 
 export interface ClientFrame_SetPush {
   app: string; token: string; fid: string; subscription: ClientFrame_SetPush_Subscription; voip: boolean;
-  hide_text: boolean; data_only: boolean; words: ClientFrame_SetPush_Words;
+  hide_text: boolean; data_only: boolean; words: ClientFrame_SetPush_Words; thread_mentions: boolean;
 }
 export const ClientFrame_SetPush: Struct<ClientFrame_SetPush> =
   struct(1, 5, 0, () => [
     ["app", "Text", 0], ["token", "Text", 1], ["fid", "Text", 2], ["subscription", ClientFrame_SetPush_Subscription, 3],
     ["voip", "Bool", 0], ["hide_text", "Bool", 1], ["data_only", "Bool", 2], ["words", ClientFrame_SetPush_Words, 4],
+    ["thread_mentions", "Bool", 3],
   ], {
     app: { optional: true }, token: { optional: true }, fid: { optional: true }, subscription: { optional: true },
     voip: { optional: true }, hide_text: { optional: true }, data_only: { optional: true }, words: { optional: true },
+    thread_mentions: { optional: true },
   });
 
 export interface ClientFrame_SetPush_Subscription {
@@ -1346,6 +1504,14 @@ export const ClientFrame_Vote: Struct<ClientFrame_Vote> =
   ], {
     seq: { required: true }, options: { required: true },
   });
+
+export interface ClientFrame_WatchRequest {
+  conversation: Id;
+}
+export const ClientFrame_WatchRequest: Struct<ClientFrame_WatchRequest> =
+  struct(0, 1, 0, () => [
+    ["conversation", Id, 0],
+  ]);
 
 export interface ClientFrame_WordsRequest {
   action: WordAction; type: string;
@@ -1691,6 +1857,12 @@ export const Reason = { names: [
   "spam", "abuse", "threat", "sexual", "minor", "illegal", "other",
 ] } as const;
 
+export type Registration =
+  typeof Registration.names[number] | "unknown";
+export const Registration = { names: [
+  "open", "closed",
+] } as const;
+
 export interface Retention {
   seconds: bigint; messages: bigint;
 }
@@ -1738,14 +1910,16 @@ export const Role = { names: [
 
 export interface RoomType {
   type: string; roles: RoomType_TypedRole[]; hide_member_events: boolean; threads_apart: boolean;
-  push_every_message: boolean;
+  push_every_message: boolean; watcher_role: string; preset: string; without: string[];
 }
 export const RoomType: Struct<RoomType> =
-  struct(1, 2, 0, () => [
+  struct(1, 5, 0, () => [
     ["type", "Text", 0], ["roles", { list: RoomType_TypedRole }, 1], ["hide_member_events", "Bool", 0],
-    ["threads_apart", "Bool", 1], ["push_every_message", "Bool", 2],
+    ["threads_apart", "Bool", 1], ["push_every_message", "Bool", 2], ["watcher_role", "Text", 2], ["preset", "Text", 3],
+    ["without", { list: "Text" }, 4],
   ], {
     type: { required: true }, threads_apart: { optional: true }, push_every_message: { optional: true },
+    watcher_role: { optional: true }, preset: { optional: true }, without: { optional: true },
   });
 
 export interface RoomType_TypedRole {
@@ -1788,7 +1962,11 @@ export interface ServerFrame {
   signal?: ServerFrame_Signal; scheduled?: ServerFrame_Scheduled; scheduled_page?: ServerFrame_ScheduledPage;
   found_all?: ServerFrame_FoundAll; unread_threads?: ServerFrame_UnreadThreadsPage;
   active_rooms?: ServerFrame_ActiveRooms; delivery?: ServerFrame_Delivery; user_export?: ServerFrame_UserExport;
-  erasure?: ServerFrame_Erasure; usage?: ServerFrame_Usage;
+  erasure?: ServerFrame_Erasure; usage?: ServerFrame_Usage; counts?: ServerFrame_Counts;
+  deletion?: ServerFrame_Deletion; audit_records?: ServerFrame_AuditPage; watching?: ServerFrame_Watching;
+  watched?: ServerFrame_Watched; watch_gap?: ServerFrame_WatchGap; watch_ended?: ServerFrame_WatchEnded;
+  viewers?: ServerFrame_Viewers; member_changes?: ServerFrame_MemberChanges; live_cleared?: ServerFrame_LiveCleared;
+  settings?: AppSettings;
 }
 export const ServerFrame: Struct<ServerFrame> =
   struct(2, 1, 4, () => [
@@ -1827,7 +2005,12 @@ export const ServerFrame: Struct<ServerFrame> =
     ["scheduled_page", ServerFrame_ScheduledPage, 0, 72], ["found_all", ServerFrame_FoundAll, 0, 73],
     ["unread_threads", ServerFrame_UnreadThreadsPage, 0, 74], ["active_rooms", ServerFrame_ActiveRooms, 0, 75],
     ["delivery", ServerFrame_Delivery, 0, 76], ["user_export", ServerFrame_UserExport, 0, 77],
-    ["erasure", ServerFrame_Erasure, 0, 78], ["usage", ServerFrame_Usage, 0, 79],
+    ["erasure", ServerFrame_Erasure, 0, 78], ["usage", ServerFrame_Usage, 0, 79], ["counts", ServerFrame_Counts, 0, 80],
+    ["deletion", ServerFrame_Deletion, 0, 81], ["audit_records", ServerFrame_AuditPage, 0, 82],
+    ["watching", ServerFrame_Watching, 0, 83], ["watched", ServerFrame_Watched, 0, 84],
+    ["watch_gap", ServerFrame_WatchGap, 0, 85], ["watch_ended", ServerFrame_WatchEnded, 0, 86],
+    ["viewers", ServerFrame_Viewers, 0, 87], ["member_changes", ServerFrame_MemberChanges, 0, 88],
+    ["live_cleared", ServerFrame_LiveCleared, 0, 89], ["settings", AppSettings, 0, 90],
   ], {
     request_id: { member: "request", json: "id", optional: true }, none: { json: "" },
     closing: { member: "why", shape: "Elsewhere" }, live: { member: "what" }, proof: { member: "bytes" },
@@ -1847,17 +2030,19 @@ export const ServerFrame_AccountsPage: Struct<ServerFrame_AccountsPage> =
 export interface ServerFrame_AccountsPage_Account {
   user: Id; name: string; service: boolean; created: bigint; last_seen: bigint; locked: boolean; id: string;
   confined: boolean; directory: string; locked_until: bigint; locked_by_app: boolean; tenant: string; rights: string;
+  deactivated: boolean; moderator: boolean;
 }
 export const ServerFrame_AccountsPage_Account: Struct<ServerFrame_AccountsPage_Account> =
   struct(4, 6, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["service", "Bool", 0], ["created", "BigInt64", 1],
     ["last_seen", "BigInt64", 2], ["locked", "Bool", 1], ["id", "Text", 2], ["confined", "Bool", 2],
     ["directory", "Text", 3], ["locked_until", "BigInt64", 3], ["locked_by_app", "Bool", 3], ["tenant", "Text", 4],
-    ["rights", "Text", 5],
+    ["rights", "Text", 5], ["deactivated", "Bool", 4], ["moderator", "Bool", 5],
   ], {
     $: { shape: "IdOfName" }, user: { json: "" }, id: { optional: true }, confined: { optional: true },
     directory: { optional: true }, locked_until: { optional: true, form: "end_of_mute" },
     locked_by_app: { optional: true }, tenant: { optional: true }, rights: { optional: true },
+    deactivated: { optional: true }, moderator: { optional: true },
   });
 
 export interface ServerFrame_ActiveRooms {
@@ -1868,6 +2053,28 @@ export const ServerFrame_ActiveRooms: Struct<ServerFrame_ActiveRooms> =
     ["rooms", { list: ServerFrame_RoomsPage_Room }, 0], ["next", "Data", 1],
   ], {
     next: { optional: true },
+  });
+
+export interface ServerFrame_AuditPage {
+  records: ServerFrame_AuditRecord[]; next: Uint8Array;
+}
+export const ServerFrame_AuditPage: Struct<ServerFrame_AuditPage> =
+  struct(0, 2, 0, () => [
+    ["records", { list: ServerFrame_AuditRecord }, 0], ["next", "Data", 1],
+  ], {
+    next: { optional: true },
+  });
+
+export interface ServerFrame_AuditRecord {
+  id: Uint8Array; time: bigint; action: string; actor_kind: string; actor: string; tenant: string; target: string;
+  detail: string; app_id: string;
+}
+export const ServerFrame_AuditRecord: Struct<ServerFrame_AuditRecord> =
+  struct(1, 8, 0, () => [
+    ["id", "Data", 0], ["time", "BigInt64", 0], ["action", "Text", 1], ["actor_kind", "Text", 2], ["actor", "Text", 3],
+    ["tenant", "Text", 4], ["target", "Text", 5], ["detail", "Text", 6], ["app_id", "Text", 7],
+  ], {
+    tenant: { optional: true }, detail: { optional: true }, app_id: { optional: true },
   });
 
 export interface ServerFrame_Batches {
@@ -1917,6 +2124,14 @@ export const ServerFrame_Case: Struct<ServerFrame_Case> =
     records: { json: "messages", form: "message", optional: true }, unsealed: { optional: true },
     people: { optional: true },
   });
+
+export interface ServerFrame_CaseName {
+  conversation: Id; seq: bigint;
+}
+export const ServerFrame_CaseName: Struct<ServerFrame_CaseName> =
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0], ["seq", "BigUint64", 0],
+  ]);
 
 export interface ServerFrame_Case_Entry {
   by: string; time: bigint; reason: Reason; text: string;
@@ -1989,10 +2204,11 @@ export interface ServerFrame_Conversation {
   first_seq: bigint; last_seq: bigint; last: Uint8Array; mentions: number; active: bigint; pinned: boolean;
   muted_until: bigint; hidden: boolean; trimmed: boolean; next: bigint; tags: string[]; data: string;
   member_data: string; sealed: boolean; unread_from: bigint; notify: Notify; revised: boolean; picture: bigint;
-  preview: Uint8Array; revised_seqs: bigint[]; kept_from: bigint; skipped: boolean;
+  preview: Uint8Array; revised_seqs: bigint[]; kept_from: bigint; skipped: boolean; sort_time: bigint;
+  thread_mentions: number;
 }
 export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
-  struct(13, 8, 0, () => [
+  struct(14, 8, 0, () => [
     ["id", Id, 0], ["kind", ServerFrame_Conversation_Kind, 0], ["title", "Text", 1], ["head", "BigUint64", 1],
     ["read", "BigUint64", 2], ["unread", "BigUint64", 3], ["first_seq", "BigUint64", 4], ["last_seq", "BigUint64", 5],
     ["last", "Data", 2], ["mentions", "Uint32", 1], ["active", "BigInt64", 6], ["pinned", "Bool", 16],
@@ -2000,7 +2216,7 @@ export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
     ["tags", { list: "Text" }, 3], ["data", "Text", 4], ["member_data", "Text", 5], ["sealed", "Bool", 19],
     ["unread_from", "BigUint64", 9], ["notify", Notify, 40], ["revised", "Bool", 20], ["picture", "BigUint64", 11],
     ["preview", "Data", 6], ["revised_seqs", { list: "BigUint64" }, 7], ["kept_from", "BigUint64", 12],
-    ["skipped", "Bool", 21],
+    ["skipped", "Bool", 21], ["sort_time", "BigInt64", 13], ["thread_mentions", "Uint32", 21],
   ], {
     $: { shape: "PictureAddress" }, id: { json: "conversation" }, last: { optional: true, form: "message" },
     muted_until: { form: "end_of_mute" }, trimmed: { optional: true }, next: { optional: true },
@@ -2008,6 +2224,7 @@ export const ServerFrame_Conversation: Struct<ServerFrame_Conversation> =
     sealed: { optional: true }, unread_from: { optional: true }, notify: { optional: true },
     revised: { optional: true }, picture: { optional: true }, preview: { optional: true, form: "message" },
     revised_seqs: { optional: true }, kept_from: { optional: true }, skipped: { optional: true },
+    sort_time: { optional: true }, thread_mentions: { optional: true },
   });
 
 export type ServerFrame_Conversation_Kind =
@@ -2019,19 +2236,52 @@ export const ServerFrame_Conversation_Kind = { names: [
 export interface ServerFrame_ConversationsPage {
   conversations: ServerFrame_Conversation[]; more: boolean; total: number; unread: bigint; muted_unread: bigint;
   mentions: number; people: ServerFrame_UserProfile[]; badge: number; cursor: string; removed: Id[];
-  more_changes: boolean; too_old: boolean; partial: boolean;
+  more_changes: boolean; too_old: boolean; partial: boolean; thread_mentions: number; by_sort_time: boolean;
 }
 export const ServerFrame_ConversationsPage: Struct<ServerFrame_ConversationsPage> =
-  struct(4, 4, 0, () => [
+  struct(5, 4, 0, () => [
     ["conversations", { list: ServerFrame_Conversation }, 0], ["more", "Bool", 0], ["total", "Uint32", 1],
     ["unread", "BigUint64", 1], ["muted_unread", "BigUint64", 2], ["mentions", "Uint32", 6],
     ["people", { list: ServerFrame_UserProfile }, 1], ["badge", "Uint32", 7], ["cursor", "Text", 2],
     ["removed", { list: Id }, 3], ["more_changes", "Bool", 1], ["too_old", "Bool", 2], ["partial", "Bool", 3],
+    ["thread_mentions", "Uint32", 8], ["by_sort_time", "Bool", 4],
   ], {
     $: { shape: "NextPage" }, more: { json: "" }, people: { optional: true }, badge: { optional: true },
     cursor: { optional: true }, removed: { optional: true }, more_changes: { optional: true },
-    too_old: { optional: true }, partial: { optional: true },
+    too_old: { optional: true }, partial: { optional: true }, thread_mentions: { optional: true },
+    by_sort_time: { json: "" },
   });
+
+export interface ServerFrame_Counts {
+  conversation: Id; head: bigint; read: bigint; unread: bigint; mentions: number; unread_from: bigint;
+}
+export const ServerFrame_Counts: Struct<ServerFrame_Counts> =
+  struct(5, 1, 0, () => [
+    ["conversation", Id, 0], ["head", "BigUint64", 0], ["read", "BigUint64", 1], ["unread", "BigUint64", 2],
+    ["mentions", "Uint32", 6], ["unread_from", "BigUint64", 4],
+  ], {
+    unread: { optional: true }, mentions: { optional: true }, unread_from: { optional: true },
+  });
+
+export interface ServerFrame_Deletion {
+  state: ServerFrame_Deletion_State; requested: bigint; finished: bigint; waits_for: string; retained_by: string[];
+  cases: ServerFrame_CaseName[]; delete_at: bigint;
+}
+export const ServerFrame_Deletion: Struct<ServerFrame_Deletion> =
+  struct(4, 3, 0, () => [
+    ["state", ServerFrame_Deletion_State, 0], ["requested", "BigInt64", 1], ["finished", "BigInt64", 2],
+    ["waits_for", "Text", 0], ["retained_by", { list: "Text" }, 1], ["cases", { list: ServerFrame_CaseName }, 2],
+    ["delete_at", "BigInt64", 3],
+  ], {
+    finished: { optional: true }, waits_for: { optional: true }, retained_by: { optional: true },
+    cases: { optional: true }, delete_at: { optional: true },
+  });
+
+export type ServerFrame_Deletion_State =
+  typeof ServerFrame_Deletion_State.names[number] | "unknown";
+export const ServerFrame_Deletion_State = { names: [
+  "deleting", "deleted", "erasing", "retained", "erased", "scheduled",
+] } as const;
 
 export interface ServerFrame_Delivery {
   stored: ServerFrame_DeliveryStep; delivered: ServerFrame_DeliveryStep; read: ServerFrame_DeliveryStep;
@@ -2084,13 +2334,14 @@ export const ServerFrame_Dropped: Struct<ServerFrame_Dropped> =
 
 export interface ServerFrame_Erasure {
   state: ServerFrame_Erasure_State; requested: bigint; finished: bigint; retained_by: string[];
+  cases: ServerFrame_CaseName[];
 }
 export const ServerFrame_Erasure: Struct<ServerFrame_Erasure> =
-  struct(3, 1, 0, () => [
+  struct(3, 2, 0, () => [
     ["state", ServerFrame_Erasure_State, 0], ["requested", "BigInt64", 1], ["finished", "BigInt64", 2],
-    ["retained_by", { list: "Text" }, 0],
+    ["retained_by", { list: "Text" }, 0], ["cases", { list: ServerFrame_CaseName }, 1],
   ], {
-    finished: { optional: true }, retained_by: { optional: true },
+    finished: { optional: true }, retained_by: { optional: true }, cases: { optional: true },
   });
 
 export type ServerFrame_Erasure_State =
@@ -2263,6 +2514,16 @@ export const ServerFrame_Links_Link: Struct<ServerFrame_Links_Link> =
     id: { json: "link", form: "short_id" }, code: { optional: true },
   });
 
+export interface ServerFrame_LiveCleared {
+  conversation: Id; user: Id; since: bigint; until: bigint;
+}
+export const ServerFrame_LiveCleared: Struct<ServerFrame_LiveCleared> =
+  struct(2, 2, 0, () => [
+    ["conversation", Id, 0], ["user", Id, 1], ["since", "BigInt64", 0], ["until", "BigInt64", 1],
+  ], {
+    user: { json: "user_id" },
+  });
+
 export interface ServerFrame_Member {
   user: Id; name: string; owner: boolean; delivered: bigint; read: bigint; role: Role; muted_until: bigint;
   since: bigint; until: bigint; reason: string; data: string; app_role: string; outsider: boolean;
@@ -2277,6 +2538,15 @@ export const ServerFrame_Member: Struct<ServerFrame_Member> =
     since: { optional: true }, until: { optional: true }, reason: { optional: true },
     data: { optional: true, form: "json" }, app_role: { optional: true }, outsider: { optional: true },
   });
+
+export interface ServerFrame_MemberChanges {
+  conversation: Id; members: ServerFrame_Member[]; left: Id[]; total: number;
+}
+export const ServerFrame_MemberChanges: Struct<ServerFrame_MemberChanges> =
+  struct(1, 3, 0, () => [
+    ["conversation", Id, 0], ["members", { list: ServerFrame_Member }, 1], ["left", { list: Id }, 2],
+    ["total", "Uint32", 0],
+  ]);
 
 export interface ServerFrame_MembersPage {
   members: ServerFrame_Member[]; total: number; more: boolean; access: Access; quiet: boolean; announcement: string;
@@ -2352,13 +2622,13 @@ export const ServerFrame_OnlineTimes_Session: Struct<ServerFrame_OnlineTimes_Ses
   });
 
 export interface ServerFrame_People {
-  people: ServerFrame_UserProfile[]; incomplete: boolean;
+  people: ServerFrame_UserProfile[]; incomplete: boolean; closed: Id[];
 }
 export const ServerFrame_People: Struct<ServerFrame_People> =
-  struct(1, 1, 0, () => [
-    ["people", { list: ServerFrame_UserProfile }, 0], ["incomplete", "Bool", 0],
+  struct(1, 2, 0, () => [
+    ["people", { list: ServerFrame_UserProfile }, 0], ["incomplete", "Bool", 0], ["closed", { list: Id }, 1],
   ], {
-    incomplete: { optional: true },
+    incomplete: { optional: true }, closed: { optional: true },
   });
 
 export interface ServerFrame_Piece {
@@ -2551,22 +2821,24 @@ export interface ServerFrame_RoomsPage_Room {
   room: Id; title: string; created: bigint; access: Access; live: boolean; dissolved: boolean; managed: boolean;
   history: HistoryAccess; key: string; tags: string[]; directory: string; data: string; sealed: boolean;
   sealable: boolean; tenant: string; type: string; can: string[]; announcement: string; picture: bigint; active: bigint;
-  threads_apart: boolean; limited: string[];
+  threads_apart: boolean; limited: string[]; members: number; watchable: boolean; viewers: number; sort_time: bigint;
 }
 export const ServerFrame_RoomsPage_Room: Struct<ServerFrame_RoomsPage_Room> =
-  struct(4, 11, 0, () => [
+  struct(6, 11, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["created", "BigInt64", 0], ["access", Access, 4], ["live", "Bool", 80],
     ["dissolved", "Bool", 81], ["managed", "Bool", 82], ["history", HistoryAccess, 6], ["key", "Text", 2],
     ["tags", { list: "Text" }, 3], ["directory", "Text", 4], ["data", "Text", 5], ["sealed", "Bool", 83],
     ["sealable", "Bool", 84], ["tenant", "Text", 6], ["type", "Text", 7], ["can", { list: "Text" }, 8],
     ["announcement", "Text", 9], ["picture", "BigUint64", 2], ["active", "BigInt64", 3], ["threads_apart", "Bool", 85],
-    ["limited", { list: "Text" }, 10],
+    ["limited", { list: "Text" }, 10], ["members", "Uint32", 8], ["watchable", "Bool", 86], ["viewers", "Uint32", 9],
+    ["sort_time", "BigInt64", 5],
   ], {
     $: { shape: "PictureAddress" }, managed: { optional: true }, history: { optional: true }, key: { optional: true },
     tags: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
     sealed: { optional: true }, sealable: { optional: true }, tenant: { optional: true }, type: { optional: true },
     can: { optional: true }, announcement: { optional: true }, picture: { optional: true }, active: { optional: true },
-    threads_apart: { optional: true }, limited: { optional: true },
+    threads_apart: { optional: true }, limited: { optional: true }, members: { optional: true },
+    watchable: { optional: true }, viewers: { optional: true }, sort_time: { optional: true },
   });
 
 export interface ServerFrame_Scheduled {
@@ -2731,17 +3003,20 @@ export const ServerFrame_UsageFigures: Struct<ServerFrame_UsageFigures> =
 export interface ServerFrame_User {
   name: string; id: string; profile: Profile; locked: boolean; repeated: boolean; confined: boolean; directory: string;
   data: string; tenant: string; rights: string; locked_until: bigint; locked_by_app: boolean; max_users: bigint;
+  deactivated: boolean; moderator: boolean;
 }
 export const ServerFrame_User: Struct<ServerFrame_User> =
   struct(3, 7, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0], ["repeated", "Bool", 1],
     ["confined", "Bool", 2], ["directory", "Text", 3], ["data", "Text", 4], ["tenant", "Text", 5],
     ["rights", "Text", 6], ["locked_until", "BigInt64", 1], ["locked_by_app", "Bool", 3], ["max_users", "BigUint64", 2],
+    ["deactivated", "Bool", 4], ["moderator", "Bool", 5],
   ], {
     $: { shape: "AvatarAddress" }, id: { optional: true }, profile: { flat: true }, repeated: { optional: true },
     confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
     tenant: { optional: true }, rights: { optional: true }, locked_until: { optional: true, form: "end_of_mute" },
-    locked_by_app: { optional: true }, max_users: { optional: true },
+    locked_by_app: { optional: true }, max_users: { optional: true }, deactivated: { optional: true },
+    moderator: { optional: true },
   });
 
 export interface ServerFrame_UserExport {
@@ -2756,14 +3031,15 @@ export const ServerFrame_UserExport: Struct<ServerFrame_UserExport> =
 
 export interface ServerFrame_UserProfile {
   user: Id; name: string; profile: Profile; service: boolean; id: string; data: string; can: string[];
+  avatar_trusted: boolean;
 }
 export const ServerFrame_UserProfile: Struct<ServerFrame_UserProfile> =
   struct(1, 6, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["profile", Profile, 2], ["service", "Bool", 0], ["id", "Text", 3],
-    ["data", "Text", 4], ["can", { list: "Text" }, 5],
+    ["data", "Text", 4], ["can", { list: "Text" }, 5], ["avatar_trusted", "Bool", 1],
   ], {
     $: { shape: "AvatarAddress" }, user: { json: "user_id" }, profile: { flat: true }, id: { optional: true },
-    data: { optional: true, form: "json" }, can: { optional: true },
+    data: { optional: true, form: "json" }, can: { optional: true }, avatar_trusted: { optional: true },
   });
 
 export interface ServerFrame_Vault {
@@ -2784,6 +3060,52 @@ export const ServerFrame_VersionsPage: Struct<ServerFrame_VersionsPage> =
     ["conversation", Id, 0], ["seq", "BigUint64", 0], ["records", { list: "Data" }, 1],
   ], {
     records: { json: "messages", form: "message" },
+  });
+
+export interface ServerFrame_Viewers {
+  conversation: Id; count: number;
+}
+export const ServerFrame_Viewers: Struct<ServerFrame_Viewers> =
+  struct(1, 1, 0, () => [
+    ["conversation", Id, 0], ["count", "Uint32", 0],
+  ]);
+
+export interface ServerFrame_WatchEnded {
+  conversation: Id; error: Error;
+}
+export const ServerFrame_WatchEnded: Struct<ServerFrame_WatchEnded> =
+  struct(0, 2, 0, () => [
+    ["conversation", Id, 0], ["error", Error, 1],
+  ]);
+
+export interface ServerFrame_WatchGap {
+  conversation: Id; from: bigint; to: bigint;
+}
+export const ServerFrame_WatchGap: Struct<ServerFrame_WatchGap> =
+  struct(2, 1, 0, () => [
+    ["conversation", Id, 0], ["from", "BigUint64", 0], ["to", "BigUint64", 1],
+  ]);
+
+export interface ServerFrame_Watched {
+  conversation: Id; records: Uint8Array[]; people: ServerFrame_UserProfile[];
+}
+export const ServerFrame_Watched: Struct<ServerFrame_Watched> =
+  struct(0, 3, 0, () => [
+    ["conversation", Id, 0], ["records", { list: "Data" }, 1], ["people", { list: ServerFrame_UserProfile }, 2],
+  ], {
+    records: { json: "messages", form: "message" }, people: { optional: true },
+  });
+
+export interface ServerFrame_Watching {
+  conversation: Id; head: bigint; first: bigint; member: boolean; viewers: number; members: number; can: string[];
+  version: bigint;
+}
+export const ServerFrame_Watching: Struct<ServerFrame_Watching> =
+  struct(5, 2, 0, () => [
+    ["conversation", Id, 0], ["head", "BigUint64", 0], ["first", "BigUint64", 1], ["member", "Bool", 128],
+    ["viewers", "Uint32", 5], ["members", "Uint32", 6], ["can", { list: "Text" }, 1], ["version", "BigUint64", 4],
+  ], {
+    version: { json: "" },
   });
 
 export interface ServerFrame_Welcome {

@@ -3,21 +3,23 @@
 
 import { maxCachedMessages, maxMembersWithReceipts } from "../limits.js";
 import type { FallbackStore } from "../store/fallback.js";
-import { MessageCache } from "../store/message_cache.js";
-import { PeopleCache } from "../store/people_cache.js";
+import { MessageCache, onlyForThread, type CachedReply } from "../store/message_cache.js";
+import { PeopleCache, type OnMissing } from "../store/people_cache.js";
 import type { Details } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
-import { includesUpTo, removeBefore, removeReplaced } from "../wire/fold.js";
+import { includesUpTo, removeBefore, removeReplaced, type Records } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
-import { beginsStay, changesPast, namesIn, outdatedBy, targetOf } from "../wire/messages.js";
+import { beginsStay, changesPast, hidesMembers, leaversIn, namesIn, outdatedBy, targetOf } from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
+import { firstOwnSeq } from "../wire/stays.js";
 import type {
-  ConversationInfo, Fields, Gone, Happened, HistoryPage, MembersPage, Message, Profile, Receipt, Requests, RoomInfo,
-  Said,
+  ConversationInfo, Fields, Gone, Happened, HistoryPage, ListPage, MembersPage, Message, Profile, Receipt, Requests,
+  RoomInfo, Said,
 } from "../wire/types.js";
 import type { ConversationList } from "./conversation_list.js";
+import { namesDeleted, PeopleCheck } from "./people_check.js";
 import type { Receiver } from "./receiver.js";
 import type { Session } from "./session.js";
 
@@ -31,6 +33,7 @@ const thePins = -1;
 export class Cache {
   readonly messages: MessageCache;
   readonly people: PeopleCache;
+  #check: PeopleCheck;
   #session: Session;
   #store: FallbackStore;
   #writer: Writer;
@@ -44,7 +47,7 @@ export class Cache {
   #refreshing = false;
 
   constructor(session: Session, store: FallbackStore, writer: Writer, bytes: number | undefined,
-    list: ConversationList, receiver: Receiver, request: Request) {
+    list: ConversationList, receiver: Receiver, request: Request, onMissing: OnMissing) {
     this.#session = session;
     this.#store = store;
     this.#writer = writer;
@@ -52,16 +55,21 @@ export class Cache {
     this.#receiver = receiver;
     this.#request = request;
     this.messages = new MessageCache(store, writer, session, bytes);
-    this.people = new PeopleCache(store, writer);
+    this.people = new PeopleCache(store, writer, onMissing);
+    this.#check = new PeopleCheck(session, store, this.people);
   }
 
   /** Takes the next record of its conversation. */
   add(message: Message): void {
     const id = message.conversation;
     const outdated = outdatedBy(message);
+    const leavers = leaversIn(message);
+    this.#check.see(message);
     if (this.#list.rows.get(id)?.last_seq)
       return;
     this.messages.add(message);
+    if (leavers[0] || hidesMembers(message))
+      this.#removeMembers(id, hidesMembers(message) || namesDeleted(message) ? undefined : leavers);
     if (outdated)
       this.#readLater(id, [outdated]);
     if (message.type === "tombstone" && !message.expired) // It may stand for a reply that counts, or for an edit.
@@ -72,11 +80,26 @@ export class Cache {
 
   /** The records up to `seq` will not come. The cache must have no gap. */
   skip(id: string, seq: number): void {
+    this.#removeMembers(id);
     this.messages.change(id, (records, pins) => {
+      this.#check.doubt([...records.values()].flatMap(namesIn));
       removeBefore(records, seq + 1);
       if (pins.size)
         this.#readLater(id, [thePins]);
     });
+  }
+
+  /** Takes the profiles of an answer or a push. The node would not report the erasure of those of a left room. */
+  addPeople({ people = [], conversation, conversations }: Partial<HistoryPage & ListPage>): void {
+    const listed = conversations?.flatMap(({ title, last_seq, last, preview = last }) =>
+      [title, ...preview && !last_seq ? namesIn(preview) : []]);
+    if (!this.#list.rows.get(conversation!)?.last_seq)
+      people.forEach(profile => (listed?.includes(profile.name) ?? true) && this.people.add(profile));
+  }
+
+  /** The accounts with these ids were closed. */
+  forgetUsers(ids: string[]): void {
+    this.messages.after(() => this.people.names(ids), names => names.forEach(name => this.people.forget(name)));
   }
 
   /** Takes the answer to a request. `head` is that of its conversation when the request left. */
@@ -91,7 +114,7 @@ export class Cache {
     } else if (member === "get_room") {
       const { can, announcement, threads_apart: threadsApart } = answer as RoomInfo;
       this.#change(fields.room as string, details => ({ ...details, can, announcement, threadsApart }));
-    } else if (member === "members" && !fields.which && !fields.page && fields.limit !== 1) {
+    } else if (member === "members" && !fields.which && !fields.page && !fields.prefix && fields.limit !== 1) {
       const { members, permissions: can, announcement } = answer as MembersPage;
       const page = { ...answer as MembersPage, people: undefined, members: members.slice(0, maxMembersWithReceipts) };
       this.#change(fields.room as string, details => ({ ...details, can, announcement, page }));
@@ -120,16 +143,26 @@ export class Cache {
   /** Takes a change of a row of the list. Without `row` it was removed. */
   setRow(id: string, row: ConversationInfo | undefined, before: ConversationInfo | undefined): void {
     void this.#writer.write(["list", id, row]);
-    if (before?.kind === "direct" && before.title !== row?.title) // The account is gone.
-      this.people.doubt(before.title);
+    if (before?.kind === "direct" && before.title !== row?.title) { // The account or the chat is gone.
+      this.people[row ? "erase" : "doubt"](before.title);
+      this.#removeMembers(id, [before.title]);
+    }
     const from = !row || row.last_seq ? Infinity : Math.max(row.first_seq, row.kept_from ?? 0);
-    if (from === Infinity || (before && from > (this.#keptFrom.get(id) ?? 1)))
+    const hasNewStay = before && row && !row.trimmed && row.first_seq > Math.max(before.first_seq, row.kept_from ?? 0);
+    if (from === Infinity || hasNewStay)
       this.messages.removeBefore(id, from);
+    else if (before && from > (this.#keptFrom.get(id) ?? 1))
+      this.messages.change(id, (...tables) => {
+        const first = this.#firstKept(tables[0], row);
+        tables.forEach(all => removeBefore(all, first));
+      });
     this.#keptFrom.set(id, from);
     if (from === Infinity) {
       this.#details.set(id, Promise.resolve([]));
       void this.#writer.write(["details", id]);
-    } else if (before?.last_seq) { // After a block, a direct chat has its earlier messages again.
+      if (before && !before.last_seq && this.#store.keeps("people"))
+        this.#check.markUnused();
+    } else if (before?.last_seq || hasNewStay) { // The user can read the earlier stays again.
       this.#readLater(id, [allMessages]);
     }
   }
@@ -141,6 +174,8 @@ export class Cache {
 
   /** Reads the outdated messages, one conversation at a time. */
   refresh(): void {
+    if (this.#store.keeps("people"))
+      this.#check.run(this.messages.settled);
     const [[id, seqs] = []] = Object.entries(this.#session.identity.outdated ?? {});
     if (!id || this.#refreshing)
       return;
@@ -157,7 +192,7 @@ export class Cache {
     this.messages.clear();
     this.people.renewed.clear();
     this.#details.clear();
-    this.#session.update({ listed: undefined, outdated: undefined, rights: undefined });
+    this.#session.update({ listed: undefined, listedAfter: undefined, outdated: undefined, rights: undefined });
   }
 
   #readLater(id: string, seqs: number[]): void {
@@ -176,12 +211,18 @@ export class Cache {
     const history = (fields: object) =>
       this.#request("history", { conversation, folded: true, with: ["people"], ...fields }) as Promise<HistoryPage>;
     for (let to = 0, more = isAll; more;) {
-      const page = await history({ back: true, to, limit: maxCachedMessages });
+      const page = await history({ back: true, to, limit: maxCachedMessages, shared: true });
       to = (page.messages[0]?.seq ?? 0) - 1;
       more = page.more && messages.some(x => x.seq <= to);
     }
-    await Promise.all(messages.filter(x => !isAll || x.apart)
+    await Promise.all(messages.filter(x => x.apart ? x.thread : !isAll)
       .map(x => history({ from: x.seq, to: x.seq, thread: x.apart && x.thread })));
+    // The tombstone of a reply names no thread, so no page replaces it. Its sender may have been erased.
+    this.messages.change(conversation, records => messages.forEach(({ seq }) => {
+      const now = records.get(seq) as Said | undefined;
+      if (now?.apart && !now.thread)
+        records.delete(seq);
+    }));
     if (pins[0] || (seqs.includes(thePins) && (await this.#store.read("details", conversation))[0]))
       await allPins(history);
     await this.messages.settled;
@@ -190,8 +231,8 @@ export class Cache {
   }
 
   /**
-   * A page renews the messages that are cached, and adds others only where that leaves no gap. It adds no message
-   * from before the user's stay, so the cache stays right when a room stops sharing that.
+   * A page renews the messages that are cached, and adds others only where that leaves no gap. It adds no shared
+   * history, so the cache stays right when a room stops sharing that.
    */
   #takePage({ conversation, from = 0, to, back, thread, pinned, folded }: Requests["history"],
     { messages, more, head }: HistoryPage, asOf: number): void {
@@ -200,28 +241,49 @@ export class Cache {
     const row = this.#list.rows.get(id);
     if (row?.last_seq || !(folded || pinned))
       return;
-    const least = Math.max(row?.first_seq ?? 0, messages.filter(x => beginsStay(x, user)).at(-1)?.seq ?? 0);
+    messages.forEach(x => this.#check.see(x));
     const first = (back && more && messages[0]?.seq) || from;
-    const last = ((pinned ? back || !more : back && to) ? to || head : messages.at(-1)?.seq) ?? to ?? 0;
+    const end = back ? Math.max(messages.at(-1)?.seq ?? 0, Math.min(asOf, head)) : messages.at(-1)?.seq;
+    const last = ((pinned ? back || !more : back && to) ? to || head : end) ?? to ?? 0;
     // The page may lack these, and the cache may have folded them into the messages that the page replaces.
     const overtaking = this.#list.recentAfter(id, asOf).filter(targetOf);
     this.messages.change(id, (records, pins) => {
       const all = pinned ? pins : records;
       const before = new Map(records);
-      const after = to && before.get(to + 1);
-      const adds = pinned || (back && !thread && (!to || (after && !beginsStay(after, user))));
+      const after = before.get(to! + 1) as Said | undefined;
+      const adds = pinned || (back && (!to || (thread ? after?.thread === thread
+        : after && !after.apart && !beginsStay(after, user))));
       removeReplaced(all, first, last, pinned ? last : asOf,
         x => pinned || (thread ? x.apart && x.thread === thread : !x.apart));
       for (const x of messages) {
-        const known = before.get(x.seq) as (Gone & Pick<Said, "edited">) | undefined;
-        includesUpTo.set(x, asOf);
+        const known = before.get(x.seq) as (Gone & Pick<CachedReply, "edited" | "inRoom">) | undefined;
+        const joinsTimeline = pinned || (!thread && adds) || (known && !known.inRoom);
+        const kept = joinsTimeline ? x : onlyForThread(x);
+        includesUpTo.set(kept, asOf);
+        if (known && namesDeleted(x))
+          namesIn(known).forEach(name => namesIn(x).includes(name) || this.people.erase(name));
         if (known && x.type !== "tombstone" && (known.why ? !known.expired : known.edited! > ((x as Said).edited ?? 0)))
           all.set(x.seq, known); // A recall or an edit has overtaken the page.
         else if (known || (adds && (pinned || !this.#receiver.isComing(x))))
-          all.set(x.seq, x);
+          all.set(x.seq, kept);
       }
       overtaking.forEach(x => all.set(x.seq, x));
-      removeBefore(records, least);
+      removeBefore(records, this.#firstKept(records, row));
+    });
+  }
+
+  /** An older node does not tell whether retention has deleted an earlier stay. */
+  #firstKept(records: Records, row?: ConversationInfo): number {
+    const { user, exact } = this.#session.identity;
+    const firstSeq = row?.first_seq ?? 0;
+    return Math.max(firstOwnSeq(records, user!, firstSeq), row?.kept_from ?? 0, exact ? 0 : firstSeq);
+  }
+
+  /** Without `names` it is unknown who has left, so the next view has to load all members. */
+  #removeMembers(id: string, names?: string[]): void {
+    this.#change(id, details => details?.page && {
+      ...details,
+      page: { ...details.page, members: details.page.members.filter(x => names && !names.includes(x.name)) },
     });
   }
 

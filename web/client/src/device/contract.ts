@@ -3,7 +3,8 @@
 import type { Progress } from "../files/upload.js";
 import type { Entry, Store } from "../store/store.js";
 import type { OpenSocket } from "../wire/connection.js";
-import type { ConversationInfo, FileRef, Frame, Message } from "../wire/types.js";
+import type { Tickets } from "../wire/links.js";
+import type { ConversationInfo, FileRef, Frame, Message, Profile } from "../wire/types.js";
 import type { SealingModule } from "./sealing_contract.js";
 import type { State } from "./state.js";
 
@@ -34,12 +35,19 @@ export interface Options {
    * events, and views read them from history. By default every message is delivered.
    */
   maxBacklog?: number;
+  /** The limit of the cache of `media`, in a store of `parley-chat/store`; by default 100,000,000. */
+  mediaCacheBytes?: number;
   socket?: OpenSocket;
   /** For sealed conversations: `() => import("parley-chat/sealed")`. It is called when the module is first needed. */
   sealing?: () => SealingModule | Promise<SealingModule>;
+  /** @internal `login` gives a viewer token. */
+  viewer?: boolean;
 }
 
 export type SignInOptions = Omit<Options, "user"> & { login: Login };
+
+/** `login` returns a backend's answer to `POST /v1/viewer-tokens`. It is called again when that token has ended. */
+export type ViewerOptions = Pick<SignInOptions, "login" | "socket">;
 
 /** Uploads the files of an entry. `plainFor` is the id of its conversation, unless that is sealed. */
 export type Upload = (key: string, plainFor: string | undefined, options: Progress) => Promise<FileRef[]>;
@@ -56,6 +64,12 @@ export interface DeviceEvents {
   reset: number;
   /** The device has measured by how many microseconds the node's clock is ahead of its own. */
   skew: number;
+  /** The links are to be signed with these from now on. */
+  tickets: Tickets;
+  /** Profiles that the node has given, also for requests that no tab has made. */
+  people: Profile[];
+  /** The node no longer gives this profile. True: the account was closed. */
+  missing: [name: string, isErased: boolean];
   /** A row of the list has changed. */
   info: ConversationInfo;
   /** The row of this conversation has left the list. */

@@ -3,6 +3,7 @@
 
 import { recentRecords } from "../limits.js";
 import { atTime, expiryOf, revised, tombstone } from "../wire/messages.js";
+import type { ReadCounts } from "../wire/json.js";
 import type { ConversationInfo, Gone, ListRow, Message } from "../wire/types.js";
 import type { Session } from "./session.js";
 
@@ -51,10 +52,27 @@ export class ConversationList {
   announce(row: ListRow, isPush: boolean): void {
     const id = row.conversation;
     const known = this.rows.get(id);
-    const { head, read, unread, mentions, active } = known && (isPush || row.head !== known.head) ? known : row;
+    const { head, read, unread, mentions, active, sort_time, thread_mentions } =
+      known && (isPush || row.head !== known.head) ? known : row;
     if (!known || !this.#session.identity.exact)
       this.doubtful.add(id);
-    this.#set({ ...row, head, read, unread, mentions, active, last: known?.last, kept_from: known?.kept_from });
+    this.#set({
+      ...row, head, read, unread, mentions, active, last: known?.last, kept_from: known?.kept_from,
+      ...row.sort_time && { sort_time, thread_mentions },
+    });
+  }
+
+  /** Takes the counts after the user has read. They hold only for their head. */
+  count({ conversation: id, unread = 0, mentions = 0, unread_from, head, read }: ReadCounts): void {
+    const row = this.rows.get(id);
+    const isBehind = !row || row.head < head;
+    const isDoubtful = isBehind || this.doubtful.has(id);
+    if (isBehind)
+      this.markRead(id, read, []);
+    else
+      this.update({ ...row, head, read, unread, mentions, unread_from });
+    if (isDoubtful)
+      this.doubtful.add(id);
   }
 
   /** Takes the next record of its conversation. */
@@ -116,11 +134,16 @@ export class ConversationList {
       row.last = x;
     if (x.seq <= row.head)
       return row;
-    if (x.seq > row.head + 1 || !(exact || isFromOther))
+    const isNext = x.seq === row.head + 1;
+    if (!isNext || !(exact || isFromOther))
       this.doubtful.add(x.conversation);
-    row.head = x.seq;
     row.active = Math.max(row.active, x.time);
+    if (row.sort_time && isInTimeline(x))
+      row.sort_time = Math.max(row.sort_time, x.time);
     row.hidden &&= !isInTimeline(x);
+    if (!isNext) // The counts hold for the head, and only the node can count what lies in the gap.
+      return row;
+    row.head = x.seq;
     if (x.type !== "event" && !x.apart && x.sender === user && !row.unread) // Otherwise the node pushes the row.
       row.read = x.seq;
     if (isFromOther && x.seq > row.read) {

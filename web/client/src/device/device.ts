@@ -8,12 +8,13 @@
 
 import { maxListPageRows, ticksPerOutboxScan, ticksPerUpkeep } from "../limits.js";
 import type { FallbackStore } from "../store/fallback.js";
-import { newIdentity, type Rows } from "../store/store.js";
+import { newIdentity, type Entry, type Rows } from "../store/store.js";
 import type { Writer } from "../store/writer.js";
 import { ignore } from "../util/basics.js";
 import { interrupted, type ParleyError } from "../wire/errors.js";
 import { conversationId } from "../wire/ids.js";
 import type { Answers } from "../wire/json.js";
+import { ticketEnd, type Tickets } from "../wire/links.js";
 import { isSealed, notEncrypted, plainAddressee } from "../wire/protection.js";
 import type { Fields, Frame, Gone, HistoryPage, ListPage, ListRow, Message, Profile } from "../wire/types.js";
 import { Cache } from "./cache.js";
@@ -32,11 +33,13 @@ import type { State } from "./state.js";
 type Saved = [Rows["identity"][], Rows["cursors"][], Rows["list"][], Rows["size"][]];
 
 /** The device answers these requests without a connection. */
-export const localRequests = ["cancel_entry", "mark_read"];
+export const localRequests = ["cancel_entry", "mark_read", "save_cache"];
 
 export class Device {
   readonly session: Session;
   readonly sender: Sender;
+  /** What the tabs sign their links with. Without it, the next tick tells them. */
+  tickets: Tickets | undefined;
   #user: string;
   #sealed: SealedConversations;
   /** Resolves when the rows that have come have their last messages. */
@@ -45,7 +48,11 @@ export class Device {
   #list: ConversationList;
   #cache: Cache;
   #marks: ReadMarks;
+  /** The rooms that the user has watched without being a member. Nothing of them is cached or acknowledged. */
+  #watched = new Set<string>();
   #isReadingChanges = false;
+  /** Resolves with true when the last read of the changes on this connection has succeeded. */
+  #changesRead: Promise<boolean> | undefined;
   #store: FallbackStore;
   #writer: Writer;
   #emit: Emit;
@@ -62,6 +69,7 @@ export class Device {
       state: state => this.#onState(state, options),
       frame: (frame, isPush) => this.#onFrame(frame, isPush),
       resume: () => this.#receiver.resume(),
+      showsPeople: () => store.keeps("people"),
       reset: isNewAccount => this.#reset(isNewAccount),
       loggedOut: () => {
         this.#forget();
@@ -81,7 +89,7 @@ export class Device {
       },
     });
     this.sender = new Sender(session, store, writer, sealed, options, emit, upload,
-      (message, peer) => this.#onStored(message, peer));
+      (message, entry) => this.#onStored(message, entry));
     this.#receiver = new Receiver(session, writer, sealed, cursors, {
       deliver: (message, previous) => this.#deliver(message, previous),
       skipped: (id, seq) => {
@@ -96,8 +104,8 @@ export class Device {
       else
         emit("removed", id);
     });
-    this.#cache =
-      new Cache(session, store, writer, size, list, this.#receiver, (member, fields) => this.request(member, fields));
+    this.#cache = new Cache(session, store, writer, size, list, this.#receiver,
+      (member, fields) => this.request(member, fields), (...missing) => emit("missing", missing));
     this.#marks = new ReadMarks(session, list);
     this.#ticker = setInterval(() => this.#tick(), 1000);
     this.#tick();
@@ -115,13 +123,21 @@ export class Device {
     if (member === "mark_read")
       return this.#marks.add(conversation, seq, () => this.#store.read("messages", conversation))
         .then(() => this.#writer.write());
+    if (member === "save_cache")
+      return this.#cache.messages.settled.then(() => this.#writer.write());
     if (member === "await_mark")
       return this.#marks.send(conversation);
+    if (member === "read") // The message's acknowledgement waits for this write, and then leaves with the mark.
+      await this.#writer.write();
     const marking = member === "read" && this.#marks.send(conversation, seq);
     if (marking)
       return marking;
+    if (member === "listed_after") // From a live list that begins.
+      return await this.#changesRead && this.session.identity.listedAfter;
     if (member === "doubt") // From a tab whose upload was refused.
       return this.session.doubt(fields.token);
+    if (member === "viewer_token" && this.session.options.viewer) // Such a chat has no other tabs.
+      return `${this.session.issuer}~${this.session.identity.token}`;
     if (member === "sealing")
       return this.#sealed.call(fields.method as string, fields.values as unknown[]);
     if (member === "is_sealed")
@@ -153,8 +169,11 @@ export class Device {
       page.messages = await this.#sealed.openAll(page.messages, id);
     if (member === "conversations")
       await this.#rowsOpened;
-    if (online === this.session.online) // The cache may have been dropped while the messages were opened.
+    // The cache may have been dropped while the messages were opened.
+    if (online === this.session.online && !this.#isOnlyWatched(id ?? fields.room))
       this.#cache.take(member, fields, answer, head);
+    if (member === "unwatch")
+      this.#emit("push", { member: "watch_ended", value: { conversation } });
     if (member === "hide")
       this.#onFrame({ member: "hidden", value: fields } as Frame, true);
     return answer;
@@ -180,20 +199,28 @@ export class Device {
     if (this.#isReadingChanges || !this.#list.doubtful.size)
       return;
     this.#isReadingChanges = true;
-    void readChanges(session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
+    this.#changesRead = readChanges(session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
       const page = await this.request("conversations",
-        { ...fields, limit: maxListPageRows, ...this.#store.keeps("people") && { with: ["people"] } });
+        { ...fields, limit: maxListPageRows, compact: true, ...this.#store.keeps("people") && { with: ["people"] } });
       if (online !== session.online) // Its sealed previews may not have been opened.
         throw interrupted();
       return page as ListPage;
-    }).then(first => first && session.options.store?.preload?.(this, first), ({ retryable, code }: ParleyError) =>
-      retryable && code !== "storage_full" ? this.#list.doubtful.add("") : this.#reloadList())
-      .then(() => this.#isReadingChanges = false);
+    }).then(first => {
+      if (first)
+        session.options.store?.preload?.(this, first);
+      return true;
+    }, ({ retryable, code }: ParleyError) => {
+      if (retryable && code !== "storage_full")
+        this.#list.doubtful.add("");
+      else
+        this.#reloadList();
+      return false;
+    }).finally(() => this.#isReadingChanges = false);
   }
 
   #reloadList(): void {
     if (this.#list.rows.size)
-      this.session.request("conversations", { limit: maxListPageRows }).catch(ignore);
+      this.session.request("conversations", { limit: maxListPageRows, compact: true }).catch(ignore);
   }
 
   #expire(): void {
@@ -202,12 +229,20 @@ export class Device {
     this.#list.expire(now);
   }
 
+  #renewTickets(): void {
+    const { ticketKey: key, identity } = this.session;
+    const until = ticketEnd(this.session.expiryTime());
+    if (key && until !== this.tickets?.until)
+      this.#emit("tickets", this.tickets = { user: this.#user, device: identity.devices[0]!, key, until });
+  }
+
   #tick(): void {
     this.session.tick();
     this.#expire();
     if (this.#ticks++ % ticksPerOutboxScan === 0)
       void this.sender.load();
     if (this.session.online) {
+      this.#renewTickets();
       this.sender.pump();
       this.#receiver.tick();
       this.#marks.tick();
@@ -221,6 +256,7 @@ export class Device {
   #onState(state: State, options: Options): void {
     this.session.update(options.anew ? {} : { state }); // A wrong password in a sign-in form is not the device's.
     this.#writer.after(() => this.#emit("state", state));
+    this.#changesRead = this.tickets = undefined;
     if (state.name !== "online")
       return this.#receiver.disconnected();
     this.#onFrame({ member: "presence_forgotten", value: {} }, true);
@@ -228,7 +264,6 @@ export class Device {
     if (ended?.[0])
       void revoke(state.url!, this.#user, ended).then(left => this.session.update({ ended: left }));
     void this.#sealed.connected();
-    this.#cache.people.renewed.clear();
     if (this.#store.keeps("people") || this.#list.rows.size || behind) // A new bot has nothing to bring up to date.
       this.#list.doubtful.add("");
     this.#tick();
@@ -242,11 +277,24 @@ export class Device {
       return this.#deliver(value);
     if (member === "piece" && this.#sealed.has(value.conversation)) // No message grows there.
       return;
-    if (this.#store.keeps("people"))
-      (value as Partial<HistoryPage>).people?.forEach(profile => this.#cache.people.add(profile));
+    const { people, conversation } = value as Partial<HistoryPage>;
+    if (people && this.#store.keeps("people") && member !== "watched" && !this.#isOnlyWatched(conversation)) {
+      this.#cache.addPeople(value as HistoryPage);
+      this.#emit("people", people);
+    }
     if (member === "conversations") {
       value.conversations.forEach(row => this.#onRow(row));
-      value.removed?.forEach(id => this.#list.remove(id));
+      // A room that the user only watches has no row to lose, and its views go on.
+      for (const id of value.removed?.filter(id => this.#list.rows.has(id) || !this.#watched.has(id)) ?? []) {
+        this.#list.remove(id);
+        this.#receiver.remove(id);
+      }
+    } else if (member === "people" && value.closed) {
+      this.#cache.forgetUsers(value.closed);
+      this.#list.doubtful.add("");
+      this.#readChanges();
+    } else if (member === "counts") {
+      this.#list.count(value);
     } else if (member === "receipt") {
       this.#cache.receipt(value);
     } else if (member === "can" && !value.stale) {
@@ -260,15 +308,25 @@ export class Device {
       this.#list.announce(value, isPush);
       if (value.next)
         this.#receiver.reach(value.conversation, value.next - 1, value.skipped);
-    } else if (member === "change" && value.seq) {
+    } else if (member === "change" && value.seq && !this.#isOnlyWatched(value.room)) {
       this.#receiver.reach(value.room, value.seq);
+    } else if (member === "watching") {
+      this.#watched[value.member ? "delete" : "add"](value.conversation);
+      if (!value.member)
+        this.#sealed.markWatched(value.conversation);
     } else if (member === "hidden") {
       this.#erase(value.conversation, value.seqs, "hidden");
-    } else if (member === "presence_forgotten" && this.session.away) {
-      this.setAway(true);
+    } else if (member === "presence_forgotten") {
+      this.#cache.people.renewed.clear();
+      if (this.session.away)
+        this.setAway(true);
     }
-    if (isPush)
+    if (isPush || member === "watching")
       this.#emit("push", frame);
+  }
+
+  #isOnlyWatched(id: unknown, wasWatched = this.#watched.has(id as string)): boolean {
+    return wasWatched && this.#list.rows.get(id as string)?.last_seq !== 0;
   }
 
   /** A sealed conversation's row waits for its last message. That is missing if its key cannot be fetched now. */
@@ -289,7 +347,9 @@ export class Device {
   }
 
   /** Messages of live rooms have no seq. Nor has a recall outside the user's stay. A vote's event is pushed. */
-  #onStored(message: Message, peer?: string): void {
+  #onStored(message: Message, { peer, asWatcher }: Entry): void {
+    if (this.#isOnlyWatched(message.conversation, asWatcher))
+      return;
     if (message.seq && !message.aside) {
       if (peer && !this.#list.rows.has(message.conversation)) // The program may end before the node announces the chat.
         this.#list.announce(emptyChat(message.conversation, peer), true);

@@ -3,13 +3,20 @@
 import { holeTimeout } from "../limits.js";
 import type { Message } from "../wire/types.js";
 
+/** So many reads in a row may leave a hole as it is. History can lag behind a push for a moment. */
+const maxStalls = 3;
+
 export class Incoming {
   /** The last seq that was pushed on this connection. No higher one may be acknowledged. */
   pushed = 0;
+  /** The highest seq that was acknowledged since the last push. */
+  acknowledged = 0;
   /** The seq that the next message to hand over follows. */
   previous: number;
   /** When the hole behind `held` is to be read from history. */
   readAt = 0;
+  /** The reads without progress since the last record or login. */
+  stalls = 0;
   #waiting = new Map<number, Message>();
 
   constructor(
@@ -30,6 +37,7 @@ export class Incoming {
     if (this.held && this.head <= this.held)
       this.readAt = now + holeTimeout;
     this.head = Math.max(this.head, message.seq);
+    this.stalls = 0;
     return this.fill([message], 0);
   }
 
@@ -37,7 +45,7 @@ export class Incoming {
   reach(head: number): void {
     this.head = Math.max(this.head, head);
     if (head > this.held)
-      this.readAt = 0;
+      this.readAt = this.stalls = 0;
   }
 
   /** Takes all that history has up to `end`. Returns the messages to hand over now. */
@@ -56,6 +64,6 @@ export class Incoming {
 
   /** Whether the hole is to be read from history now. */
   due(now: number): boolean {
-    return this.head > this.held && now >= this.readAt;
+    return this.head > this.held && now >= this.readAt && this.stalls < maxStalls;
   }
 }

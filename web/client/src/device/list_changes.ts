@@ -20,12 +20,12 @@ export async function readChanges(session: Session, list: ConversationList, cach
   list.doubtful.clear();
   for (let more: boolean | undefined = true; more;) {
     const page = await read({ with_cursor: true, changed_since: listed });
-    const { conversations, people, cursor, too_old } = page;
+    const { conversations, cursor, too_old } = page;
     first = cursor && (too_old || !listed) ? page : undefined;
     if (too_old) {
       before.forEach(row => row === list.rows.get(row.conversation) && list.remove(row.conversation));
       cache.clear();
-      people?.forEach(profile => cache.people.add(profile));
+      cache.addPeople(page);
       emit("dropped", false);
     }
     // Without an earlier cursor the node cannot name the messages that have changed.
@@ -33,9 +33,13 @@ export async function readChanges(session: Session, list: ConversationList, cach
       cache.markOutdated(row.conversation, row.revised_seqs);
       emit("revised", row.conversation);
     }
+    if (first)
+      session.update({ listedAfter: page.next ? conversations.at(-1)!.active : 0 });
     cache.messages.after(ignore, () => session.update({ listed: cursor }));
     listed = cursor;
     more = page.more_changes;
+    if (!more && !page.partial && page.total === [...list.rows.values()].filter(row => !row.hidden).length)
+      session.update({ listedAfter: 0 });
   }
   for (let page: string | undefined; session.identity.behind;) {
     const { conversations, next } = await read({ which: "all", page });

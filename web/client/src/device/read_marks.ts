@@ -24,13 +24,15 @@ export class ReadMarks {
       this.#list.markRead(conversation, seq, messages);
   }
 
-  /** Sends the conversation's mark if that reaches `least`, and returns the node's answer. */
+  /** Sends the conversation's mark if that reaches `least`, and returns the row after it. */
   send(conversation: string, least = 0): Promise<unknown> | undefined {
     const seq = this.#of(conversation) ?? -1;
     if (seq < least)
       return;
     if (this.#inFlight.get(conversation)?.[0] !== seq) {
-      const answer = this.#session.request("read", { conversation, seq });
+      const row = () => this.#list.rows.get(conversation);
+      const answer = this.#session.request("read", { conversation, seq, compact: row() && true })
+        .then(state => "kind" in state ? state : row());
       this.#inFlight.set(conversation, [seq, answer]);
       void answer.catch(rethrowRetryable)
         .then(() => this.#of(conversation) === seq && this.#store(conversation), ignore)

@@ -49,8 +49,10 @@ export class Receiver {
     const incoming = this.#of(id);
     this.#conversations.delete(id);
     this.#conversations.set(id, incoming);
-    if (isPush)
+    if (isPush) {
       incoming.pushed = Math.max(incoming.pushed, message.seq);
+      incoming.acknowledged = 0; // A duplicate is acknowledged again.
+    }
     const take = (x: Message) => this.#handOver(id, incoming.add(x, steadyTime()));
     if (isSealed(message)) // If its key cannot be fetched now, it leaves a hole.
       this.#sealed.open(message).then(take, () => this.reach(id, message.seq));
@@ -94,7 +96,15 @@ export class Receiver {
   }
 
   disconnected(): void {
-    this.#conversations.forEach(incoming => incoming.pushed = 0);
+    this.#conversations.forEach(incoming => incoming.pushed = incoming.stalls = 0);
+  }
+
+  /** The conversation was deleted. Its position stays in memory, because a direct chat may have gone on already. */
+  remove(id: string): void {
+    const incoming = this.#conversations.get(id);
+    if (incoming)
+      incoming.head = incoming.held;
+    void this.#writer.write(["cursors", id]);
   }
 
   /** A page that is still being opened must not move the cursors, because nobody would get its messages. */
@@ -149,8 +159,11 @@ export class Receiver {
     const { online, away } = this.#session;
     const messages = away || isHidden() ? Infinity : this.#handedOver;
     this.#handedOver = 0;
-    const cursors = [...this.#unacknowledged].map(conversation =>
-      ({ conversation, seq: Math.min(this.#of(conversation).held, this.#of(conversation).pushed) })).filter(x => x.seq);
+    const cursors = [...this.#unacknowledged].flatMap(conversation => {
+      const incoming = this.#of(conversation);
+      const seq = Math.min(incoming.held, incoming.pushed);
+      return seq > incoming.acknowledged ? { conversation, seq: incoming.acknowledged = seq } : [];
+    });
     this.#unacknowledged.clear();
     if (cursors[0])
       this.#writer.after(() => online?.acknowledge(cursors, messages));
@@ -166,8 +179,11 @@ export class Receiver {
   async #readHole(id: string): Promise<void> {
     const incoming = this.#of(id);
     let held: number;
-    do
-      this.#handOver(id, incoming.fill(...await this.read(id, held = incoming.held, incoming.head)));
-    while (incoming.held > held && incoming.due(steadyTime()));
+    do {
+      const page = await this.read(id, held = incoming.held, incoming.head);
+      if (incoming.head > incoming.held) // Otherwise pushes have filled the hole, or the conversation was removed.
+        this.#handOver(id, incoming.fill(...page));
+      incoming.stalls = incoming.held > held ? 0 : incoming.stalls + 1;
+    } while (incoming.held > held && incoming.due(steadyTime()));
   }
 }

@@ -72,6 +72,11 @@ export class SealedConversations {
     return this.has(conversation);
   }
 
+  /** A room that non-members watch is never sealed, and does not show them its key log. */
+  markWatched(conversation: string): void {
+    this.#plain.add(conversation);
+  }
+
   async seal({ conversation, peer, fields }: Entry): Promise<Pick<Entry, "sealed" | "named">> {
     const sealer = await this.#load();
     const { target = 0 } = fields;

@@ -22,7 +22,7 @@ import type { Session } from "./session.js";
 
 export type Author = Pick<Message, "sender" | "sender_id">;
 
-type OnStored = (message: Message, peer?: string) => void;
+type OnStored = (message: Message, entry: Entry) => void;
 
 /** The message that an entry of `send` becomes. Only the node has its ordinal. */
 export const messageOf = ({ fields, conversation, time }: Entry, author: Author): Message =>
@@ -317,7 +317,7 @@ export class Sender {
       const { slot = 0 } = this.#session.identity;
       this.#session.update({ slot: (slot + 1) % keptResults });
       void this.#writer.write(["results", `${slot}`, [key, storedOf(message)]]);
-      this.#onStored(message, entry.peer);
+      this.#onStored(message, entry);
     }
     if (entry.refused) { // It stays for its author.
       this.#save(entry);

@@ -11,6 +11,7 @@ import { atTime, recordsIn } from "../wire/messages.js";
 import { forNode } from "../wire/older_nodes.js";
 import { Reachability } from "../wire/reachability.js";
 import type { Frame, Requests } from "../wire/types.js";
+import { addViewerLinks } from "../wire/viewer_links.js";
 import type { Credentials, Options } from "./contract.js";
 import { connecting, type State } from "./state.js";
 
@@ -18,6 +19,7 @@ interface Owner {
   state(state: State): void;
   frame: OnFrame;
   resume(): object[];
+  showsPeople(): boolean;
   /** Another deployment, incarnation or account answers at this address, so what is stored of conversations is void. */
   reset(isNewAccount?: boolean): void;
   /** The node has ended the device's token. */
@@ -27,6 +29,9 @@ interface Owner {
 
 /** The incarnation of a deployment that was never restored. */
 const original = "0000000000000000";
+
+/** The node refuses all other requests of a viewer token. */
+const viewerRequests = ["watch", "unwatch", "history", "versions", "get_room", "get_file", "ping"];
 
 function hasProof(credentials: Credentials): boolean {
   const { password, jwt, token } = credentials as Record<string, unknown>;
@@ -38,8 +43,14 @@ export class Session {
   online: Connection | undefined;
   /** The user has set this device to away, or its app is in the background. */
   away = false;
+  /** The app is in the background, so the pauses between attempts to connect grow longer. */
+  inBackground = false;
+  /** The `ticket_key` of the last login. An older node may give none. */
+  ticketKey: string | undefined;
   /** Those of the node that it is connected to. */
   features: string[] = [];
+  /** The name that came with the viewer token. */
+  issuer: string | undefined;
   #connection: Connection | undefined;
   #url: string;
   #writer: Writer;
@@ -49,6 +60,8 @@ export class Session {
   #reachability = new Reachability();
   #failures = 0;
   #retry: Timer | undefined;
+  /** The node has asked for no attempt before this time. */
+  #notBefore = 0;
   #skipBackoff = false;
   #credentials: Credentials | undefined; // Kept until a node has accepted or refused them.
   #problem: Problem | undefined;
@@ -84,6 +97,8 @@ export class Session {
   async request<M extends keyof Answers>(member: M, fields: Requests[M]): Promise<Answers[M]> {
     if (!this.online)
       throw interrupted();
+    if (this.options.viewer && !viewerRequests.includes(member))
+      throw new ParleyError("forbidden", "a viewer token allows only watching and reading its rooms");
     return this.online.request(member,
       forNode(this.features, member, member === "conversations" ? { ...fields, previews: true } : fields));
   }
@@ -104,6 +119,17 @@ export class Session {
       this.connect();
     else
       this.#ping(pingTimeoutOnWake);
+  }
+
+  /** The outbox has a new entry. In the background that ends the back-off, but not a delay that the node has set. */
+  hurry(): void {
+    if (!this.inBackground)
+      return;
+    this.#failures = 0;
+    if (this.#retry) {
+      clearTimeout(this.#retry);
+      this.#retry = setTimeout(() => this.connect(), Math.max(this.#notBefore - steadyTime(), 0));
+    }
   }
 
   /** HTTP has refused this token. The connection may outlast a short token or a restore, so a new login must tell. */
@@ -133,9 +159,9 @@ export class Session {
   }
 
   async #open(): Promise<void> {
-    const { user, login, label, kind = "web", temporary, maxBacklog,
+    const { user, login, label, kind = "web", temporary, maxBacklog, viewer,
       socket = (url, protocol) => new WebSocket(url, protocol) as Socket } = this.options;
-    const { token, word, incarnation, exact = true } = this.identity;
+    const { token, word, incarnation, exact = true, compact = true } = this.identity;
     if ((this.options.anew || !token) && !(this.#credentials ??= await login?.(temporary ? {} : { device: word })))
       throw new ParleyError("login_first", "log in first");
     if (this.#credentials && !hasProof(this.#credentials)) { // Such as the JSON of a backend's 502.
@@ -154,7 +180,13 @@ export class Session {
       socket(`${url.replace(/^http/, "ws")}/v1/stream`, "parley.json.1"),
       (frame, isPush) => {
         this.#eraseExpired(frame);
-        this.#receive(frame, url);
+        if (viewer)
+          recordsIn(frame.value).forEach(addViewerLinks);
+        // The refusal of a field that an older node lacks may overtake its `welcome`, which ends the connection.
+        if (frame.member === "error" && frame.value.code === "malformed" && !this.online)
+          void welcome.then(() => this.#connection === connection && this.#receive(frame, url));
+        else
+          this.#receive(frame, url);
         this.#owner.frame(frame, isPush);
       },
       cause => {
@@ -166,9 +198,13 @@ export class Session {
     const proof = hasToken ? { token: given.token } : { ...given, ...temporary ? { temporary } : { device: word } };
     const extras = exact && {
       row_updates: true, max_backlog: maxBacklog, ...hasToken && { resume: this.#owner.resume(), incarnation },
+      ...compact && { compact, profiles: this.#owner.showsPeople() },
     };
-    connection.request("hello", { agent: "parley-chat", user } satisfies Requests["hello"]).catch(ignore);
-    connection.request("login", { name: user, label, kind, ...proof, ...extras }).catch(ignore);
+    const name = viewer ? this.issuer = (given as { name?: string }).name ?? this.issuer : user;
+    const welcome =
+      connection.request("hello", { agent: "parley-chat", user: name } satisfies Requests["hello"]).catch(ignore);
+    connection.request(viewer ? "quiet_login" : "login", { name, ...proof, ...!viewer && { label, kind, ...extras } })
+      .catch(ignore);
   }
 
   /** The node may be late. The records are changed in place, because the promise of an answer has them already. */
@@ -210,12 +246,14 @@ export class Session {
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
         since: since || value.time, behind: this.identity.behind || !!(since && isNew),
       });
+      this.ticketKey = value.ticket_key;
       this.#failures = 0;
       this.#hadWrongToken = false;
       this.#credentials = this.options.anew = undefined;
       this.online = this.#connection;
       this.#owner.state({
-        name: "online", text: "online", url, resets: this.identity.resets, ...this.options.sealing && { seals: true },
+        name: "online", text: "online", url, resets: this.identity.resets, compact: this.identity.compact,
+        ...this.options.sealing && { seals: true }, ...this.features.includes("channels") && { channels: true },
       });
     } else if (member === "closing" || (member === "error" && !this.online)) {
       if (member === "closing" && value.elsewhere[0]) {
@@ -230,13 +268,14 @@ export class Session {
   #meet({ deployment, incarnation }: Pick<Identity, "deployment" | "incarnation">): void {
     const known = this.identity;
     const exact = this.features.includes("exact_list");
+    const compact = this.features.includes("compact");
     // Rows and messages that were stored without that feature lack what it states, so the list begins anew.
-    this.update({ deployment, incarnation, exact, listed: exact === known.exact ? known.listed : undefined });
+    this.update({ deployment, incarnation, exact, compact, listed: exact === known.exact ? known.listed : undefined });
     if (known.deployment
       && (known.deployment !== deployment || (known.incarnation ?? original) !== (incarnation ?? original)))
       this.#reset();
     // An older node refuses the fields that it lacks, and a newer one has to get them. The next login is right.
-    if (exact !== (known.exact ?? true)) {
+    if (exact !== (known.exact ?? true) || compact !== (known.compact ?? true)) {
       this.#skipBackoff = true;
       this.#connection!.close();
     }
@@ -261,9 +300,10 @@ export class Session {
       problem.retryable = this.#expectsLateLogin;
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
-      if (!(code === "token_expired" ? this.identity.lent : problem.still_logged_in))
+      const { viewer, login } = this.options;
+      if (!viewer && !(code === "token_expired" ? this.identity.lent : problem.still_logged_in))
         this.#owner.loggedOut();
-      problem.retryable = this.#skipBackoff = code !== "revoked" && !!this.options.login;
+      problem.retryable = this.#skipBackoff = (viewer || code !== "revoked") && !!login;
     } else if (this.online)
       problem.retryable ||= !["displaced", "locked"].includes(code);
     else if (this.#credentials && "token" in this.#credentials)
@@ -284,7 +324,9 @@ export class Session {
       return this.#owner.state({ name: "refused", code: problem.code, text: problem.text });
     if (this.#skipBackoff)
       return this.connect();
-    const ms = (problem.retry_after_ms ?? 0) + backoff(this.#failures++);
+    const delay = problem.retry_after_ms ?? 0;
+    const ms = delay + backoff(this.#failures++, this.inBackground);
+    this.#notBefore = steadyTime() + delay;
     this.#retry = setTimeout(() => this.connect(), ms);
     this.#owner.state({ name: "offline", code: problem.code, text: problem.text, retryIn: Math.ceil(ms / 1000) });
   }

@@ -13,6 +13,10 @@ export interface State {
   code?: ErrorCode;
   /** @internal Online: the leading tab has the option `sealing`. */
   seals?: true;
+  /** @internal Online: the node and the leading tab have the feature `compact`. */
+  compact?: boolean;
+  /** @internal Online: the same for the feature `channels`. */
+  channels?: true;
   /** @internal Online: the `resets` of the identity, for a tab that has missed the event. */
   resets?: number;
 }

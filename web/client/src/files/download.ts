@@ -1,23 +1,31 @@
+import { backendRetries, longestWait } from "../limits.js";
 import { throwIfAborted } from "../util/abort.js";
-import { interrupted, ParleyError, type Problem } from "../wire/errors.js";
-import { fileInParts, hasBlobs } from "./source.js";
-
-const standInFor = (bytes: Uint8Array) => fileInParts({ type: "", size: bytes.length }, bytes.length, () => bytes);
+import { backoff, delay } from "../util/basics.js";
+import { interrupted } from "../wire/errors.js";
+import { errorOf } from "../wire/http_errors.js";
+import { blobOf, hasBlobs } from "./source.js";
 
 /**
  * Fetches a file by its link. Rejects with a ParleyError, or with the reason of `signal`. With `needsBytes`,
- * React Native gets a stand-in for its Blob.
+ * React Native gets a stand-in for its Blob. A link without a ticket needs a `token`.
  */
-export async function download(url: string, signal?: AbortSignal, needsBytes?: boolean): Promise<Blob> {
-  try {
-    const response = await fetch(url, { signal });
-    if (response.ok)
-      return needsBytes && !hasBlobs() ? standInFor(new Uint8Array(await response.arrayBuffer()))
-        : await response.blob();
-    const { code, title, retryable } = await response.json() as Problem & { title: string };
-    throw new ParleyError(code, title, retryable);
-  } catch (error) {
+export async function download(url: string, signal?: AbortSignal, needsBytes?: boolean, token?: string):
+  Promise<Blob> {
+  const fail = (cause: Error) => {
     throwIfAborted(signal);
-    throw error instanceof ParleyError ? error : interrupted(error as Error);
+    throw interrupted(cause);
+  };
+  for (let failures = 0; ; ++failures) {
+    const response =
+      await fetch(url, { signal, ...token && { headers: { Authorization: `Bearer ${token}` } } }).catch(fail);
+    if (response.ok)
+      return needsBytes && !hasBlobs()
+        ? blobOf(new Uint8Array(await response.arrayBuffer().catch(fail)), response.headers.get("Content-Type") ?? "")
+        : response.blob().catch(fail);
+    const error = await errorOf(response);
+    throwIfAborted(signal);
+    if (!error.retryable || failures === backendRetries || error.retryAfterMs > longestWait)
+      throw error;
+    await delay(error.retryAfterMs + backoff(failures));
   }
 }

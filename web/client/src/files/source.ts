@@ -50,3 +50,7 @@ export function hasBlobs(): boolean {
     return false;
   }
 }
+
+/** Returns a `Blob`, or in React Native a stand-in. */
+export const blobOf = (bytes: Uint8Array<ArrayBuffer>, type: string): Blob =>
+  hasBlobs() ? new Blob([bytes], { type }) : fileInParts({ type, size: bytes.length }, bytes.length, () => bytes);

@@ -78,6 +78,8 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: Progress): Pr
       if (response.status === 413) // A proxy answers without JSON.
         throw new ParleyError("too_large", "too large");
       const answer = await response.json() as Problem & { title: string; held: number; stored: boolean };
+      if (!response.ok && !(answer.code && answer.title))
+        throw new Error(`a proxy answers with HTTP ${response.status}`);
       unanswered = 0;
       if (!response.ok)
         throw new ParleyError(answer.code, answer.title,

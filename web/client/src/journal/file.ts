@@ -6,6 +6,7 @@ import { dirname, join, resolve } from "node:path";
 
 import { lock } from "./file_lock.js";
 import { openJournal, storeFailed, type JournalStore, type Medium } from "./journal.js";
+import { withMedia } from "./media_store.js";
 
 // DO NOT CHANGE: stores on disk begin with this line.
 const heading = "parley-chat store 1\n";
@@ -85,10 +86,11 @@ class JournalFile implements Medium {
 /**
  * Opens the store in this file, or a new one. It rejects with `store_failed` if the file is damaged, or if another
  * program has it open. A write that fails ends the chat with that code. With `cache`, the file also keeps messages,
- * pins, permissions and profiles, for a start without a connection.
+ * pins, permissions, profiles and media, for a start without a connection.
  */
 export async function fileStore(path: string, options?: { cache?: boolean }): Promise<JournalStore> {
   const name = resolve(path);
   const unlock = await lock(name).catch((cause: unknown) => Promise.reject(storeFailed(name, "opened", cause)));
-  return openJournal(new JournalFile(name, unlock), options?.cache);
+  const journal = await openJournal(new JournalFile(name, unlock), options?.cache);
+  return options?.cache ? withMedia(journal) : journal;
 }

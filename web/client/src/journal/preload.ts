@@ -12,11 +12,11 @@ export const preload = (device: Requester, firstPage: ListPage): void => void re
 async function readAll(device: Requester, { conversations, next }: ListPage): Promise<void> {
   const read = (member: string, fields: object) => device.request(member, { ...fields, with: ["people"] });
   for (let rows = conversations.length; next && rows < maxPreloadedRows;) {
-    const page = await read("conversations", { page: next, limit: maxListPageRows }) as ListPage;
+    const page = await read("conversations", { page: next, limit: maxListPageRows, compact: true }) as ListPage;
     rows += page.conversations.length;
     next = page.next;
   }
-  for (const { conversation, last, last_seq } of conversations.slice(0, preloadedConversations))
-    if (last && !last_seq)
+  for (const { conversation, head, last_seq } of conversations.slice(0, preloadedConversations))
+    if (head && !last_seq)
       await read("history", { conversation, back: true, folded: true, limit: cachedPage }).catch(rethrowRetryable);
 }

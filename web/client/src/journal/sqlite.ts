@@ -5,6 +5,7 @@ import { clearing, optionalTables } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { journalIn, type AsyncStorage } from "./async_storage.js";
 import { storeFailed, type Journal, type JournalStore } from "./journal.js";
+import { withMedia } from "./media_store.js";
 import { preload } from "./preload.js";
 
 type Value = string | Uint8Array | null;
@@ -144,7 +145,7 @@ export async function sqliteStore(database: SqliteDatabase, { takeOver }: Sqlite
     const store = new SqliteStore(database);
     const earlier = takeOver && await journalIn(takeOver.storage, takeOver.name);
     await store.open(earlier).finally(() => earlier?.close());
-    return store;
+    return await withMedia(store);
   } catch (cause) {
     inUse.delete(path);
     throw storeFailed(path, "opened", cause);

@@ -4,14 +4,15 @@ import type { Chat, Conversation, ConversationInfo, ListOptions, ListTotals, Par
 import { listPageRows, listRetryAfter, maxListPageRows, totalsPause } from "../limits.js";
 import { ignore, type Timer } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
-import { passes } from "../wire/list_filter.js";
+import { rethrowRetryable } from "../wire/errors.js";
+import { passes, sortTimeOf } from "../wire/list_filter.js";
 import { namesIn } from "../wire/messages.js";
 
 /** `limit` is the number of rows on a page; by default 40. */
 export type LiveListOptions = Omit<ListOptions, "page" | "which"> & { which?: "shown" | "hidden" };
 
 export interface ListState {
-  /** Pinned ones first, then the most recently active. */
+  /** Pinned ones first, then by their last messages. */
   conversations: readonly Conversation[];
   /** In a list of shown conversations they include the pages that are not loaded. `unread` leaves out muted ones. */
   totals: ListTotals;
@@ -27,18 +28,24 @@ export function isMuted(subject: Pick<ConversationInfo, "muted_until"> | undefin
   return until === "forever" || until > Date.now() * 1000;
 }
 
-const byPlace = (a: ConversationInfo, b: ConversationInfo) => +b.pinned - +a.pinned || b.active - a.active;
+export const byPlace = (a: ConversationInfo, b: ConversationInfo): number =>
+  +b.pinned - +a.pinned || sortTimeOf(b) - sortTimeOf(a);
 
 /** The row as a list shows it. A waiting message moves it up. */
-const shownRow = ({ info, active }: Conversation) => info && { ...info, active };
+const shownRow = ({ info, sortTime }: Conversation) => info && { ...info, sort_time: sortTime };
 
-function totalsOf(rows: ConversationInfo[]): ListTotals {
+const namesOf = (rows: readonly Conversation[]) =>
+  [...new Set(rows.flatMap(({ peer, last }) => [peer ?? [], last ? namesIn(last) : []].flat()))];
+
+export function totalsOf(rows: ConversationInfo[]): ListTotals {
   const sum = (count: (row: ConversationInfo) => number) => rows.reduce((total, row) => total + count(row), 0);
+  const thread_mentions = sum(row => row.thread_mentions ?? 0);
   return {
     total: rows.length,
     unread: sum(row => isMuted(row) ? 0 : row.unread),
     muted_unread: sum(row => isMuted(row) ? row.unread : 0),
     mentions: sum(row => row.mentions),
+    ...thread_mentions && { thread_mentions },
   };
 }
 
@@ -50,9 +57,17 @@ export class LiveList {
   readonly #known = new Set<Conversation>();
   /** The titles that have passed the node's filter, which folds more letters than the library's. */
   readonly #foundTitles = new Set<string>();
-  /** The next page and the row before it. Later rows are not shown, because rows between them may be missing. */
-  #next: { page: string; after: ConversationInfo } | undefined;
+  /**
+   * The next page and the row before it. Later rows are not shown, because rows between them may be missing. Rows
+   * from the cache have no `page`.
+   */
+  #next: { page?: string; after: ConversationInfo } | undefined;
+  /** The names whose profiles were asked for since the last login. */
+  readonly #asked = new Set<string>();
+  #isFilling = false;
   #nodeTotals: ListTotals | undefined;
+  /** `#known` has all shown conversations, so the totals need no request. */
+  #isComplete = false;
   /** The answer with the totals has a row, which must not cause the next count. */
   #lastChange = "";
   #loaded = false;
@@ -90,8 +105,10 @@ export class LiveList {
 
   /** Loads the next page, of up to 256 rows. Returns whether another one follows. */
   readonly more = (limit = this.#options.limit ?? listPageRows): Promise<boolean> => this.#inTurn(async () => {
-    if (this.#next)
+    if (this.#next?.page)
       await this.#load(limit, this.#next.page);
+    else if (this.#next)
+      await this.#begin(this.get().conversations.length + limit);
     return !!this.#next;
   });
 
@@ -108,20 +125,23 @@ export class LiveList {
         this.#changed(false);
       }),
       this.#chat.on("state", ({ code }) => code === "logged_out" && this.#forget()),
+      this.#chat.on("profiles", wasKnown => wasKnown && this.#changed(false)),
+      this.#chat.on("unfollowed", () => this.#loaded && this.#reconnected()),
       this.#chat.on("removed", () => this.#changed()),
       this.#chat.on("forgot", () => {
-        this.#isCurrent = false;
+        this.#isCurrent = this.#isComplete = false;
         this.#changed();
       }),
       this.#chat.on("outdated", isUrgent => {
-        this.#isCurrent = false;
+        this.#isCurrent = this.#isComplete = false;
         if (isUrgent)
           this.#reload();
       }),
       this.#chat.on("state", ({ name }) => name === "online" && (this.#loaded || this.#error) && this.#reconnected()),
     ];
     this.#state = undefined;
-    this.#reload();
+    this.#asked.clear();
+    this.#reload(true);
     void this.#showCached();
   }
 
@@ -144,6 +164,7 @@ export class LiveList {
 
   #stop(): void {
     this.#stops.forEach(stop => stop());
+    this.#isComplete = false;
     clearTimeout(this.#retry);
     clearTimeout(this.#recount);
     this.#recount = undefined;
@@ -155,22 +176,54 @@ export class LiveList {
     this.#changed();
   }
 
-  /** The list's changes omit profiles and data. A confined user gets some profiles only with pages. */
   #reconnected(): void {
-    const { with: extras = [] } = this.#options;
-    const rows = extras.includes("people") ? this.get().conversations : [];
-    const names = [...new Set(rows.flatMap(({ peer, last }) => [peer ?? [], last ? namesIn(last) : []].flat()))];
-    if (!this.#isCurrent || this.#error || extras.includes("data") || names.length > maxListPageRows)
+    this.#asked.clear();
+    if (!this.#isCurrent || this.#error || this.#options.with?.includes("data"))
       this.#reload();
-    else if (names[0])
-      this.#chat.people(names)
-        .then(found => found.length < names.length ? this.#reload() : this.#changed(false), ignore);
+    else
+      this.#renewPeople(this.get().conversations).then(ok => ok ? this.#changed(false) : this.#reload(), ignore);
   }
 
-  #reload(): void {
+  /** The list's changes omit profiles. Returns false if it takes a page to get them, as for a confined user. */
+  async #renewPeople(rows: readonly Conversation[]): Promise<boolean> {
+    const names = this.#lackingNames(rows);
+    names.forEach(name => this.#asked.add(name));
+    return !names[0] || (names.length <= maxListPageRows && (await this.#chat.people(names)).length === names.length);
+  }
+
+  #lackingNames(rows: readonly Conversation[]): string[] {
+    return this.#options.with?.includes("people")
+      ? namesOf(rows).filter(name => !this.#chat.renewed.has(name) && !this.#asked.has(name)) : [];
+  }
+
+  /** Rows may have left the first page, and new rows and messages may name other users. */
+  async #fill(): Promise<void> {
+    const missing = (this.#options.limit ?? listPageRows) - this.get().conversations.length;
+    if (this.#next && missing > 0)
+      await this.more(missing);
+    const lacking = this.#lackingNames(this.get().conversations);
+    if (!lacking[0])
+      return;
+    await Promise.all(lacking.flatMap(name => this.#chat.expected.get(name) ?? []));
+    if (await this.#renewPeople(this.get().conversations).catch(rethrowRetryable))
+      this.#changed(false);
+    else
+      this.#reload();
+  }
+
+  /** After a failure, the next change tries again. */
+  #fillSoon(): void {
+    if (this.#isFilling || !this.#isCurrent || !this.#subscribers || this.#chat.state.name !== "online")
+      return;
+    const before = this.#state;
+    this.#isFilling = true;
+    this.#fill().finally(() => this.#isFilling = false).then(() => this.#state !== before && this.#fillSoon(), ignore);
+  }
+
+  #reload(mayUseCache = false): void {
     clearTimeout(this.#retry);
     const limit = Math.max(this.#options.limit ?? listPageRows, this.#loaded ? this.get().conversations.length : 0);
-    this.#inTurn(() => this.#load(Math.min(limit, maxListPageRows))).catch((error: ParleyError) => {
+    this.#inTurn(() => mayUseCache ? this.#begin(limit) : this.#load(limit)).catch((error: ParleyError) => {
       this.#error = error;
       this.#changed();
       if (error.retryable && this.#subscribers)
@@ -178,12 +231,42 @@ export class LiveList {
     });
   }
 
+  async #begin(limit: number): Promise<void> {
+    if (!await this.#takeFromCache(limit).catch(ignore))
+      await this.#load(limit);
+  }
+
+  /** The device reads the changes of its stored list at each login. Returns false if that list is not enough. */
+  async #takeFromCache(limit: number): Promise<boolean> {
+    const { which, title, with: extras, ...filter } = this.#options;
+    const chat = this.#chat;
+    if (which === "hidden" || title || extras?.includes("data") || (chat.wasOffline && chat.state.name !== "online")
+      || !await chat.settled() || !chat.state.compact)
+      return false;
+    const after = await chat.request<unknown>("listed_after");
+    if (typeof after !== "number")
+      return false;
+    const all = await chat.known();
+    const rows = all.filter(({ info }) => info && !info.hidden && passes(info, filter)
+      && (!after || info.pinned || sortTimeOf(info) > after)).sort((a, b) => byPlace(a.info!, b.info!));
+    const last = (after || rows.length > limit) && rows[limit - 1]?.info;
+    if ((after && !last) || !await this.#renewPeople(rows.slice(0, limit)) || chat.state.name !== "online")
+      return false;
+    all.forEach(row => this.#known.add(row));
+    this.#next = last ? { after: last } : undefined;
+    this.#isComplete = !after;
+    this.#isCurrent = this.#loaded = true;
+    this.#error = undefined;
+    this.#changed();
+    return true;
+  }
+
   #inTurn<T>(job: () => Promise<T>): Promise<T> {
     return this.#loading = this.#loading.then(job, job);
   }
 
   async #load(limit: number, page?: string): Promise<void> {
-    const rows = await this.#chat.list({ ...this.#options, limit, page });
+    const rows = await this.#chat.list({ ...this.#options, limit: Math.min(limit, maxListPageRows), page });
     if (this.#chat.state.code === "logged_out")
       return;
     rows.forEach(row => this.#known.add(row));
@@ -192,6 +275,7 @@ export class LiveList {
     // A message may have moved the last row up meanwhile.
     const after = rows.flatMap(row => row.info ?? []).sort(byPlace).at(-1) ?? this.#next?.after;
     this.#next = rows.next && after ? { page: rows.next, after } : undefined;
+    namesOf(rows).forEach(name => this.#asked.add(name));
     if (!page)
       this.#isCurrent = this.#chat.state.name === "online";
     this.#loaded = true;
@@ -201,7 +285,7 @@ export class LiveList {
 
   #changed(recount = true): void {
     this.#state = undefined;
-    if (recount && this.#next && this.#subscribers && this.#options.which !== "hidden")
+    if (recount && this.#next && !this.#isComplete && this.#subscribers && this.#options.which !== "hidden")
       this.#recount ??= setTimeout(() => void this.#count().catch(ignore), this.#nodeTotals ? totalsPause : 0);
     if (this.#notifying)
       return;
@@ -209,6 +293,7 @@ export class LiveList {
     queueMicrotask(() => {
       this.#notifying = false;
       this.#events.emit("change", this.get());
+      this.#fillSoon();
     });
   }
 
@@ -219,11 +304,14 @@ export class LiveList {
     this.#changed(false);
   }
 
-  #shows(row: ConversationInfo): boolean {
+  #passes(row: ConversationInfo): boolean {
     const { which, title, ...others } = this.#options;
     return row.hidden === (which === "hidden") && passes(row, others)
-      && (this.#foundTitles.has(row.title) || passes(row, { title }))
-      && (!this.#next || byPlace(row, this.#next.after) <= 0);
+      && (this.#foundTitles.has(row.title) || passes(row, { title }));
+  }
+
+  #shows(row: ConversationInfo): boolean {
+    return this.#passes(row) && (!this.#next || byPlace(row, this.#next.after) <= 0);
   }
 
   #inOrder(all: Iterable<Conversation>): Conversation[] {
@@ -232,8 +320,10 @@ export class LiveList {
   }
 
   #render(): ListState {
-    const conversations = this.#inOrder(this.#known);
-    const totals = (this.#next && this.#nodeTotals) ?? totalsOf(conversations.map(x => x.info!));
+    const conversations =
+      this.#inOrder(this.#known).slice(0, this.#loaded ? undefined : this.#options.limit ?? listPageRows);
+    const totals = this.#isComplete ? totalsOf([...this.#known].flatMap(x => x.info ?? []).filter(x => this.#passes(x)))
+      : (this.#next && this.#nodeTotals) ?? totalsOf(conversations.map(x => x.info!));
     return { conversations, totals, loaded: this.#loaded, hasMore: !!this.#next, error: this.#error };
   }
 }

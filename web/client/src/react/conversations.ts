@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from "react";
 
 import type { GrowingText } from "../growing.js";
-import type { Conversation, Shown, State, View, ViewOptions } from "../index.js";
+import type { Conversation, ParleyError, Shown, State, View, ViewOptions } from "../index.js";
 import { Activity, conversationError } from "../internal.js";
 import { LiveList, type ListState, type LiveListOptions } from "../list.js";
 import { useChat } from "./provider.js";
@@ -27,6 +27,8 @@ export interface Messages {
   messages: readonly Shown[];
   /** The first page is in, or without a connection what was cached. */
   loaded: boolean;
+  /** Why the node refuses the history, as for a room that the user has not joined. */
+  error?: ParleyError;
   /** Loads earlier messages. False: that was the beginning. */
   older: () => Promise<boolean>;
   /** For `jump` and the like. It is undefined in the first render for a conversation. */
@@ -51,7 +53,7 @@ export function useMessages(conversation: Conversation | undefined, options: Vie
     const view = conversation.view(options); // It sends requests, so a render must not make it.
     const older = () => view.older();
     let [loaded, mounted] = [false, true];
-    const show = () => mounted && setShown([subject, { messages: view.get(), loaded, older, view }]);
+    const show = () => mounted && setShown([subject, { messages: view.get(), loaded, error: view.error, older, view }]);
     const stop = view.subscribe(show);
     void view.loaded.then(() => {
       loaded = true;

@@ -1,6 +1,6 @@
-import { useEffect, useMemo } from "react";
+import { useEffect, useMemo, useState } from "react";
 
-import type { Conversation, Invitation, Member, Message } from "../index.js";
+import type { Conversation, Invitation, Member, Message, Watching } from "../index.js";
 import { inBackground, type Permission, type Room } from "../internal.js";
 import { none, useChatState, useSnapshot, useUnexpired } from "./stores.js";
 
@@ -26,11 +26,33 @@ export interface Members {
 export function useMembers(conversation: Conversation | undefined, { all = false } = {}): Members {
   const room = useSharedRoom(conversation);
   const result = useSnapshot(room, () => {
-    const { members = none, invited = none, asking = none, banned = none, me, details, version, error } = room ?? {};
-    return { members, total: details?.total ?? 0, me, invited, asking, banned, loaded: !!version, error };
+    const { members = none, invited = none, asking = none, banned = none, me, details, error } = room ?? {};
+    return { members, total: details?.total ?? 0, me, invited, asking, banned, loaded: !!room?.hasFirstMembers, error };
   });
+  useEffect(() => room?.showMembers(), [room]);
   useEffect(() => all && room ? inBackground(room.loadAllMembers()) : undefined, [room, all, result.total]);
   return result;
+}
+
+export interface WatchState {
+  /** Undefined until the node has accepted the watch. */
+  watching: Watching | undefined;
+  error: Error | undefined;
+}
+
+/** Watches a room while the component is mounted. A non-member needs that for `useMessages`. */
+export function useWatch(conversation: Conversation | undefined): WatchState {
+  const [, render] = useState({});
+  useEffect(() => {
+    const stop = conversation?.on("watch", () => render({}));
+    void conversation?.watch();
+    render({});
+    return () => {
+      stop?.();
+      conversation?.unwatch();
+    };
+  }, [conversation]);
+  return { watching: conversation?.watching, error: conversation?.watchError };
 }
 
 /** Returns a test for the user's permissions. Until the node has reported them, those of a member pass. */

@@ -1,4 +1,4 @@
-// Checks how an app names users and conversations. The forms `id:` and `key:` are for backends only.
+// Checks how an app names users and conversations. The forms `id:` and `key:` need a request first.
 
 const namePattern = /^@?[\w.-]{1,64}$/;
 

@@ -112,7 +112,7 @@ export class Composer extends Observable {
     }
     this.#write(afterChange(this.#chosen, text, caret ?? 0), caret ?? text.length);
     if (this.mentionWord)
-      inBackground(room.loadAllMembers());
+      inBackground(room.searchMembers(this.mentionWord.slice(1)));
   };
 
   /** Puts a suggestion in the place of the word before the caret. Returns the new place of the caret. */

@@ -1,7 +1,7 @@
 // Connects an element or a provider whose app has given it no chat.
 
 import {
-  connect, signIn, type Chat, type Credentials, type Login, type ParleyError, type SignInOptions,
+  connect, connectViewer, signIn, type Chat, type Credentials, type Login, type ParleyError, type SignInOptions,
 } from "../index.js";
 import type { Timer } from "../util/basics.js";
 import { inPage } from "../util/page.js";
@@ -82,8 +82,9 @@ export function openChat(url: string, options: SignInOptions, user: string | nul
       const malformed = user && userError(user);
       if (malformed)
         throw malformed;
-      chat = user ? connect(url, { ...options, user, login: checked(options.login, user) })
-        : await signIn(url, { ...options, login });
+      chat = options.viewer ? connectViewer(url, options)
+        : user ? connect(url, { ...options, user, login: checked(options.login, user) })
+          : await signIn(url, { ...options, login });
     } catch (cause) {
       if (isStopped)
         return;

@@ -24,8 +24,8 @@ export interface MentionRules {
 export const maxSuggestions = 6;
 const maxMentions = 32;
 
-function memberNames({ conversation: { peer }, members }: Room): string[] {
-  return peer ? [peer] : members.map(member => member.name);
+function memberNames({ conversation: { peer }, members, found }: Room): string[] {
+  return peer ? [peer] : [...new Set([...members, ...found].map(member => member.name))];
 }
 
 /** `filter` is in lower case. A derived name means nothing to people, so its letters find nobody. */
@@ -111,7 +111,7 @@ export function mentionsIn(text: string, chosen: TextPart[], room: Room, people:
   const unclaimed = parts.map(part => part.user ? " " : part.text).join("");
   const rest = markup?.prose(unclaimed) ?? unclaimed;
   const others: string[] = rest.toLowerCase().match(/(?<=(?<![\w/])@)[\w.-]{0,63}\w/g) ?? [];
-  const isComplete = members.length >= (room.details?.total ?? 1);
+  const isComplete = !!room.conversation.peer || room.members.length >= (room.details?.total ?? 1);
   const users = [...parts.flatMap(({ user }) => user ?? []), ...isComplete ? [] : guessed(others, room, cannotSeal())];
   return {
     mentions: [...new Set(users)].slice(0, maxMentions),

@@ -6,7 +6,7 @@ import { Loaded } from "./loaded.js";
 import { deletedName, handleOf, inPlainOrder } from "./names.js";
 import { Observable, type Stop } from "./observable.js";
 
-/** Nodes do not push changes of profiles. */
+/** A node pushes changes of profiles as best it can, and an older one not at all. */
 const profileLifeMs = 10 * 60_000;
 const profilesAtOnce = 20;
 const namesPerRequest = 256;
@@ -24,7 +24,8 @@ export class People extends Observable {
   deletedLabel: (which: "deletedAccount" | "deletedRoom") => string = () => deletedName;
   readonly #watchers = new Map<string, number>();
   #hasStarted = false;
-  readonly #profiles = new Map<string, Profile>();
+  /** The names whose profiles were loaded on this connection. */
+  readonly #loaded = new Set<string>();
   readonly #requestedAt = new Map<string, number>();
   readonly #wanted: string[] = [];
   #wantedLoaded: Promise<void> | undefined;
@@ -42,11 +43,12 @@ export class People extends Observable {
     chat.on("state", ({ name }) => {
       if (name !== "online")
         this.presence.clear();
-      else if (this.#profiles.size > 0)
+      else if (this.#loaded.size > 0)
         this.#renew();
       this.changed();
     });
     chat.on("forgot", () => this.#renew());
+    chat.on("unfollowed", () => this.#renew());
     chat.on("profiles", () => this.#namesChanged());
   }
 
@@ -140,14 +142,13 @@ export class People extends Observable {
 
   /** Each profile is asked for again when it is next shown. Until then the chat's own serves. */
   #renew(): void {
-    this.#profiles.clear();
+    this.#loaded.clear();
     this.#requestedAt.clear();
     this.#namesChanged();
   }
 
-  /** Confined users get the profiles of others only with pages of messages and members. */
   #cached(name: string): Profile | undefined {
-    return this.#profiles.get(name) ?? this.chat.profiles.get(name);
+    return this.chat.profiles.get(name);
   }
 
   /** Anybody can choose the display name of somebody else. */
@@ -161,7 +162,7 @@ export class People extends Observable {
   }
 
   async #refresh(): Promise<void> {
-    this.#requestedAt.forEach((_, name) => this.#profiles.has(name) || this.#requestedAt.delete(name));
+    this.#requestedAt.forEach((_, name) => this.#loaded.has(name) || this.#requestedAt.delete(name));
     const before = new Map(this.contacts);
     const loaded = new Map<string, Contact>();
     for (const which of ["contacts", "asked", "asking", "blocked"] as const)
@@ -182,7 +183,7 @@ export class People extends Observable {
   async #loadWanted(): Promise<void> {
     while (this.#wanted.length > 0) {
       const names = this.#wanted.slice(0, profilesAtOnce);
-      await Promise.all(names.map(name => this.#loadProfile(name).catch((error: unknown) => ifRetryable(error, () => {
+      await Promise.all(names.map(name => this.#obtain(name).catch((error: unknown) => ifRetryable(error, () => {
         this.#requestedAt.delete(name); // The next view that shows the name asks again.
         this.#namesChanged();
       }))));
@@ -191,8 +192,28 @@ export class People extends Observable {
     }
   }
 
+  /** The first time that a name is shown on a connection, a page or a push may have brought its profile. */
+  async #obtain(name: string): Promise<void> {
+    await this.chat.expected.get(name);
+    if (!this.#loaded.has(name) && this.#isGiven(name))
+      this.#loaded.add(name);
+    else
+      await this.#loadProfile(name);
+  }
+
+  /** The user's own profile has the rights only in the answer to `profile`. */
+  #isGiven(name: string): boolean {
+    return name !== this.chat.user && this.chat.renewed.has(name) && !!this.#cached(name);
+  }
+
+  /** Only `people` makes the node push later changes, and only `profile` tells why a user is missing. */
   async #loadProfile(name: string): Promise<void> {
-    this.#profiles.set(name, await this.chat.profile(name));
+    const { chat } = this;
+    if (chat.state.compact)
+      await chat.people([name]);
+    if (!chat.state.compact || !this.#isGiven(name))
+      await chat.profile(name);
+    this.#loaded.add(name);
   }
 
   #setPresence(presence: Presence): void {

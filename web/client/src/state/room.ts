@@ -1,6 +1,7 @@
 import type {
-  Chat, Conversation, Happened, Member, MembersPage, Message, ParleyError, Role, RoomInfo, View,
+  Chat, Conversation, Happened, Member, MemberChanges, MembersPage, Message, ParleyError, Role, View,
 } from "../index.js";
+import { maxMembersWithReceipts } from "../limits.js";
 import { isMuted } from "../list.js";
 import { every, ifRetryable, inBackground, onNewHead, throttle } from "./background.js";
 import { onChange } from "./changes.js";
@@ -14,6 +15,13 @@ type Rules = Required<Pick<MembersPage,
 const mutedPollMs = 15_000;
 const barredPollMs = 60_000;
 const ownViewMessages = 200;
+const pageOfMembers = 256;
+/** One more than a box suggests, because the user may be among them. */
+const mentionedAtOnce = 7;
+/** For more new members than this, the list loads again to get their profiles. */
+const profilesOneByOne = 3;
+/** During a watch, `member_changes` tells all that these events do. */
+const comingAndGoing = ["joined", "added", "left", "removed", "members_changed"];
 const ranks: Role[] = ["member", "admin", "owner"];
 
 export function rankOf(member: Member | undefined): number {
@@ -31,7 +39,10 @@ export class Room extends Observable {
   details: MembersPage | undefined;
   announcement = "";
   me: Member | undefined;
+  /** A large room has only its first ones, unless a screen shows more. */
   members: Member[] = [];
+  /** The members that the last searches have found. */
+  found: Member[] = [];
   asking: Member[] = [];
   banned: Member[] = [];
   invited: Member[] = [];
@@ -40,13 +51,23 @@ export class Room extends Observable {
   /** The seconds after which the user's new messages disappear, also in a direct chat; 0 if they stay. */
   disappearing = 0;
   threadsApart = false;
-  /** Rises with each load. */
+  /** Rises with each load, and with each change of the members. */
   version = 0;
   /** It has seen the event that ended the room. */
   isDissolved = false;
   /** The failure of the last load. */
   error: Error | undefined;
   #wantsAll = false;
+  /** The number of screens that show the members. */
+  #lists = 0;
+  /** The size of the first page at the last load. */
+  #limit = 0;
+  /** The changes that the load under way may lack. */
+  #overtaking: MemberChanges[] | undefined;
+  /** The search that follows the one under way. */
+  #nextSearch: [prefix: string, limit: number] | undefined;
+  /** The seq of the last event that told only of another user's coming or going. */
+  #lastPassing = 0;
   #isFollowed = false;
   /** The user was muted at the last load. */
   #wasMuted = false;
@@ -102,24 +123,46 @@ export class Room extends Observable {
       && this.members.every(member => rankOf(member) <= rankOf(this.me));
   }
 
+  /** The approximate number of connections that show a watchable room. */
+  get viewers(): number | undefined {
+    const { about, watching, isOnlyWatched } = this.conversation;
+    const isWatchable = isOnlyWatched || (about?.watchable && this.details?.access !== "closed");
+    return isWatchable ? watching && Math.max(watching.viewers, 1) : undefined;
+  }
+
+  /** Whether `members` has what a list shows first. */
+  get hasFirstMembers(): boolean {
+    return !!this.version && (this.#limit === pageOfMembers || !this.#lacksMembers);
+  }
+
   async load(): Promise<void> {
     const load = ++this.#loads;
-    const details = await this.#page({ limit: 256, with: ["people"] }).catch(unlessForbidden);
+    const overtaking: MemberChanges[] = this.#overtaking = [];
+    const limit = this.#lists || !this.#searchesAtNode ? pageOfMembers : maxMembersWithReceipts;
+    const details = this.conversation.watchesWithoutMembers ? undefined
+      : await this.#page({ limit, with: ["people"] }).catch(unlessForbidden);
     const { announcement = "", can } = details ? { ...details, can: details.permissions }
-      : await this.chat.request<RoomInfo>("get_room", { room: this.conversation.id });
+      : await this.conversation.loadAbout();
+    if (details?.type && details.access === "open" && this.chat.state.channels) // It may be watchable.
+      await this.conversation.loadAbout();
     const members = details?.next && this.#wantsAll ? await this.conversation.members("members", { with: ["people"] })
       : details?.members ?? [];
-    const me = details && (members.find(member => member.name === this.chat.user) ?? await this.#loadOwnRow());
+    const me = details && !this.conversation.isOnlyWatched
+      ? members.find(member => member.name === this.chat.user) ?? await this.#loadRow() : undefined;
     const seesLog = can?.includes("see_log") ?? rankOf(me) > 0;
     if (can?.join() !== this.conversation.can?.join()) // No push tells of the end of a mute.
       await this.conversation.loadMembers();
     const asking = seesLog ? await this.conversation.members("asking") : [];
     const banned = seesLog ? await this.conversation.members("banned") : [];
-    const invited = await this.conversation.members("invited").catch(() => []); // A dissolved room refuses this.
+    const invited = this.conversation.watchesWithoutMembers ? []
+      : await this.conversation.members("invited").catch(() => []); // A dissolved room refuses this.
     if (load !== this.#loads)
       return;
-    Object.assign(this,
-      { details, announcement, members, me, asking, banned, invited, version: load, error: undefined });
+    Object.assign(this, { details, announcement, members, me, asking, banned, invited, error: undefined });
+    ++this.version;
+    this.#limit = limit;
+    this.#overtaking = undefined;
+    overtaking.forEach(changes => this.#apply(changes));
     // A mute may have ended by this device's clock, and not yet by the node's.
     this.#wasMuted = isMuted(me) || (this.#wasMuted && !!me?.muted_until && !this.may("write"));
     this.disappearing = details?.disappearing ?? 0;
@@ -137,7 +180,7 @@ export class Room extends Observable {
 
   /** The node does not tell a member of a mute, so the composer asks when the user begins to write. */
   async checkMute(): Promise<void> {
-    if (this.me && isMuted(await this.#loadOwnRow()))
+    if (this.me && isMuted(await this.#loadRow()))
       await this.load();
   }
 
@@ -162,15 +205,54 @@ export class Room extends Observable {
 
   /** A large room loads its first page only, until somebody searches the members. */
   async loadAllMembers(): Promise<void> {
-    if (this.#wantsAll || !this.details?.next)
+    if (this.#wantsAll || !this.#lacksMembers)
       return;
     this.#wantsAll = true;
     await this.load();
   }
 
+  /** Loads the first page of the members, and keeps it current until the result is called. */
+  showMembers(): Stop {
+    const { conversation } = this;
+    const watches = !conversation.peer;
+    ++this.#lists;
+    if (watches)
+      void conversation.watch();
+    if (!this.hasFirstMembers)
+      this.#loadSoon();
+    return () => {
+      if (watches)
+        conversation.unwatch();
+      if (!--this.#lists && this.#searchesAtNode)
+        this.#wantsAll = false;
+    };
+  }
+
+  /** Makes sure that `members` or `found` has some of those whose names begin so. */
+  async searchMembers(prefix: string, limit = mentionedAtOnce): Promise<void> {
+    if (!this.#searchesAtNode)
+      return this.loadAllMembers();
+    if (!prefix || this.conversation.peer || (this.details ? !this.#lacksMembers : !this.may("see_members")))
+      return;
+    const isSearching = !!this.#nextSearch;
+    this.#nextSearch = [prefix, limit];
+    if (isSearching)
+      return;
+    try {
+      for (let search; search !== this.#nextSearch;) {
+        const found = await this.conversation.findMembers(...search = this.#nextSearch);
+        this.found = [...found, ...this.found.filter(x => !found.some(y => y.name === x.name))].slice(0, pageOfMembers);
+        this.changed();
+      }
+    } finally {
+      this.#nextSearch = undefined;
+    }
+  }
+
   /**
-   * Each event in the timeline or in the log reloads the members and rules. No push reports the end of a mute or of
-   * the peer's block, so a user who cannot write keeps asking. A recall unpins a message without an event.
+   * Each event in the timeline or in the log reloads the members and rules, unless a watch reports the change. No push
+   * reports the end of a mute or of the peer's block, so a user who cannot write keeps asking. A recall unpins a
+   * message without an event.
    */
   protected override start(): Stop[] {
     const { chat, conversation } = this;
@@ -190,17 +272,19 @@ export class Room extends Observable {
         this.#loadPinsSoon();
       }),
       conversation.on("event", event => this.#onEvent(event)), // A view that is not at the end lacks new events.
-      conversation.on("members", this.#loadSoon),
+      conversation.on("members", changes => changes ? this.#onChanges(changes) : this.#loadSoon()),
+      conversation.on("watch", this.changed),
       conversation.on("can", this.changed),
       chat.on("can", this.changed),
       chat.on("state", this.#loadSoon),
+      chat.on("push", ({ member, value }) => member === "people" && value.closed && this.#loadSoon()),
       chat.on("forgot", () => this.#forget()),
       chat.on("removed", removed => removed === conversation && this.#forget()),
-      chat.on("logged", entry => entry.conversation === conversation.id && this.#loadSoon()),
+      chat.on("logged", entry => entry.conversation === conversation.id && !this.#isPassing(entry) && this.#loadSoon()),
       chat.on("refused", entry => entry.refused?.code === "muted" && this.#loadSoon()),
       chat.on("contact", ({ name }) => name === conversation.peer && void conversation.loadMembers()),
       every(mutedPollMs, () => this.#wasMuted && this.#loadSoon()),
-      every(barredPollMs, () => !this.me && !this.may("write") && void conversation.loadMembers()),
+      every(barredPollMs, () => !this.me && !chat.isViewer && !this.may("write") && void conversation.loadMembers()),
       () => this.#isFollowed = false,
       () => this.view ?? conversation.leave(view),
     ];
@@ -219,6 +303,60 @@ export class Room extends Observable {
   });
 
   readonly #loadPinsSoon = throttle(100, () => inBackground(this.loadPins()));
+
+  /** It waits, because a row of the list changes before its record comes. */
+  readonly #checkPinsSoon = throttle(100, () =>
+    this.conversation.info?.head !== this.#lastPassing && inBackground(this.loadPins()));
+
+  /** The letters of a mention in a sealed room are not for the node. */
+  get #searchesAtNode(): boolean {
+    return !!this.chat.state.channels && !this.conversation.sealed;
+  }
+
+  get #lacksMembers(): boolean {
+    return this.members.length < (this.details?.total ?? 0);
+  }
+
+  #isPassing(x: Message): boolean {
+    return !!this.conversation.watching && x.type === "event" && comingAndGoing.includes(x.event_kind)
+      && !x.members.includes(this.chat.user);
+  }
+
+  #onChanges(changes: MemberChanges): void {
+    this.#overtaking?.push(changes);
+    if (this.#overtaking && !this.version)
+      return;
+    if (this.details?.offered_to || changes.members.some(x => x.name === this.chat.user))
+      this.#loadSoon();
+    this.#apply(changes);
+    this.changed();
+  }
+
+  /** A change has neither cursors nor mutes. A new member is listed if the list reaches that far. */
+  #apply({ members, left, total }: MemberChanges): void {
+    const { details } = this;
+    if (!details)
+      return;
+    const changed = new Map(members.map(x => [x.user_id, x]));
+    const update = (all: Member[]) => all.filter(x => !left.includes(x.user_id)).map(x => {
+      const now = changed.get(x.user_id);
+      return now ? { ...x, role: now.role, app_role: now.app_role } : x;
+    });
+    const isWhole = !this.#lacksMembers && (!!this.#lists || this.#wantsAll || total <= this.#limit);
+    const end = this.#lists && this.members.at(-1)?.user_id || "";
+    const added = members.filter(x => (isWhole || x.user_id < end) && !this.members.some(y => y.user_id === x.user_id));
+    this.members = [...update(this.members), ...added].sort((a, b) => a.user_id < b.user_id ? -1 : 1);
+    this.found = update(this.found);
+    this.asking = this.asking.filter(x => !changed.has(x.user_id));
+    this.invited = this.invited.filter(x => !changed.has(x.user_id));
+    this.details = { ...details, total };
+    ++this.version;
+    const strangers = added.filter(x => !this.chat.profiles.has(x.name));
+    if (strangers.length > profilesOneByOne)
+      this.#loadSoon();
+    else
+      strangers.forEach(x => inBackground(this.#loadRow(x.user_id, ["people"])));
+  }
 
   async #showCached(): Promise<void> {
     const { chat, conversation } = this;
@@ -241,7 +379,7 @@ export class Room extends Observable {
   #forget(): void {
     this.#lastEvent = 0;
     ++this.#pinLoads;
-    Object.assign(this, { pins: [], members: [], announcement: "", isDissolved: false }).changed();
+    Object.assign(this, { pins: [], members: [], found: [], announcement: "", isDissolved: false }).changed();
   }
 
   #onNewRecord(): void {
@@ -251,15 +389,18 @@ export class Room extends Observable {
     if (conversation.peer && !this.may("write"))
       void conversation.loadMembers();
     if (this.pins.length > 0 && conversation.last?.seq !== conversation.info?.head)
-      this.#loadPinsSoon();
+      this.#checkPinsSoon();
   }
 
-  #onEvent({ seq, event_kind }: Happened): void {
-    this.isDissolved ||= event_kind === "dissolved";
-    if (seq > this.#lastEvent) {
-      this.#lastEvent = seq;
+  #onEvent(event: Happened): void {
+    this.isDissolved ||= event.event_kind === "dissolved";
+    if (event.seq <= this.#lastEvent)
+      return;
+    this.#lastEvent = event.seq;
+    if (this.#isPassing(event))
+      this.#lastPassing = event.seq;
+    else
       this.#loadSoon();
-    }
   }
 
   #lookAt(view: View): void {
@@ -279,9 +420,9 @@ export class Room extends Observable {
   }
 
   /** Pages are ordered by user id, so the page after the preceding id begins with this user. */
-  async #loadOwnRow(): Promise<Member | undefined> {
-    const page = (BigInt(`0x${this.chat.userId}`) - 1n).toString(16).padStart(32, "0");
-    return (await this.#page({ page, limit: 1 })).members.find(member => member.name === this.chat.user);
+  async #loadRow(user = this.chat.userId, extras?: ["people"]): Promise<Member | undefined> {
+    const page = (BigInt(`0x${user}`) - 1n).toString(16).padStart(32, "0");
+    return (await this.#page({ page, limit: 1, with: extras })).members.find(member => member.user_id === user);
   }
 
   #page(fields: { limit: number; page?: string; with?: ["people"] }): Promise<MembersPage> {

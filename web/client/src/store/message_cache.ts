@@ -6,7 +6,7 @@ import { bytesAfterPruning, maxCachedBytes, maxCachedMessages, recordsPerCompact
 import { withKey } from "../util/basics.js";
 import { eraseExpired, fold, removeBefore, type Records } from "../wire/fold.js";
 import { expiryOf, tombstone } from "../wire/messages.js";
-import type { Gone, Happened, Message } from "../wire/types.js";
+import type { Gone, Happened, Message, Said } from "../wire/types.js";
 import { cacheTables, clearing, type Identity, type Store } from "./store.js";
 import type { Writer } from "./writer.js";
 
@@ -23,10 +23,19 @@ const sizeOf = (message: Message) => 2 * JSON.stringify(message).length;
 
 export const bySeq = (messages: Message[]): Records => new Map(messages.map(x => [x.seq, x]));
 
+/** A reply that is older than the cached timeline is stored like a thread-only one, so only its thread shows it. */
+export type CachedReply = Said & { inRoom?: true };
+
+export const onlyForThread = (x: Message): Message => x.apart ? x : { ...x, apart: true, inRoom: true } as CachedReply;
+
 /** The messages that the cache keeps of these records. Thread-only replies have a bound of their own. */
 export function lastMessages(records: Records, user: string): Message[] {
   const all = fold(records, user).filter(x => !(x as Gone).expired || (x as Gone).replies);
-  return [false, true].flatMap(apart => all.filter(x => !x.apart !== apart).slice(-maxCachedMessages));
+  const timeline = all.filter(x => !x.apart);
+  const threads = new Set(all.map(x => x.apart && (x as Said).thread || 0));
+  const dropped = new Set(timeline.splice(0, timeline.length - maxCachedMessages));
+  const replies = all.filter(x => x.apart || (dropped.has(x) && threads.has((x as Said).thread!)));
+  return [...timeline, ...replies.slice(-maxCachedMessages).map(onlyForThread)];
 }
 
 export class MessageCache {

@@ -22,6 +22,8 @@ export interface Identity {
   incarnation?: string;
   /** Whether the last node had the feature `exact_list`. */
   exact?: boolean;
+  /** The same for the feature `compact`. */
+  compact?: boolean;
   /** As the last login has named them. An older node names neither. */
   accountCreated?: number;
   deviceCreated?: number;
@@ -47,8 +49,16 @@ export interface Identity {
   expiring?: Record<string, number>;
   /** The stored list has all changes up to this cursor. */
   listed?: string;
+  /** It has all shown conversations that are pinned or were active after this time. With 0 it has all. */
+  listedAfter?: number;
   /** By conversation: the seqs of the cached messages that must be read again. 0 means all, and -1 the pins. */
   outdated?: Record<string, number[]>;
+  /** Some stored profiles may be of users whom the cache no longer names. */
+  hasUnused?: boolean;
+  /** The names of the stored profiles that the node must confirm. An empty name means all. */
+  doubted?: string[];
+  /** When the node has last confirmed all of them. */
+  checked?: number;
   /** By conversation: the read mark that the node does not have yet. */
   marks?: Record<string, number>;
   /** The `can` of the user's profile. */
@@ -67,6 +77,8 @@ export interface Entry {
   fields: Content & Partial<Pick<Revision, "target" | "change" | "reaction">> & { options?: number[] };
   /** The first seq that the device did not have when the entry was written. */
   unseenFrom?: number;
+  /** Its author only watched the room, so the device does not receive that conversation. */
+  asWatcher?: boolean;
   /** The other user of a direct chat, which may not exist yet. */
   peer?: string;
   /** When it was written, in microseconds since 1970. */
@@ -110,6 +122,20 @@ export interface Details {
   threadsApart?: boolean;
 }
 
+/** A file of the media cache. Its bytes are in `parts`. */
+export interface CachedFile {
+  id: number;
+  /** Its link without the ticket. */
+  key: string;
+  size: number;
+  type: string;
+  /** It is higher for a file that was used later. */
+  used: number;
+  /** The stored row that has the link. */
+  table: "messages" | "pins" | "list" | "people";
+  row: string;
+}
+
 export interface Rows {
   identity: Identity;
   /** `Incoming` explains the numbers. Earlier releases stored no times. */
@@ -135,6 +161,8 @@ export interface Rows {
   pins: Message;
   details: Details;
   people: [profile: Profile, storedAt: number];
+  /** Only the stores of `parley-chat/store` have it. */
+  media: CachedFile;
 }
 
 export type Table = keyof Rows;
@@ -169,6 +197,12 @@ export interface Requester {
   request(member: string, fields: Fields): Promise<unknown>;
 }
 
+/** @internal */
+export interface MediaCache {
+  /** Returns the cached file. Otherwise it calls `download`, and stores the result within `limit` bytes. */
+  load(link: string, download: () => Promise<Blob>, limit?: number): Promise<Blob>;
+}
+
 /**
  * Calls take effect in the order in which they are made. Values are plain JSON. An error with the code `store_failed`
  * ends the chat. After any other error it goes on in memory.
@@ -184,6 +218,8 @@ export interface Store {
   delete?(): Promise<void>;
   /** @internal Fills the cache of a new device. It is here so that a page does not load that code. */
   preload?(device: Requester, firstPage: ListPage): void;
+  /** @internal It is here for the same reason. */
+  readonly media?: MediaCache;
 }
 
 /** The store no longer exists: another tab has logged out, or the user has cleared the browser's data. */

@@ -47,6 +47,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: un
   /** The lead may be about to change, so requests wait. */
   #unsure = true;
   #hadDevice = false;
+  #inBackground = false;
   #upload: Upload;
   #resigned: Promise<unknown> | undefined;
 
@@ -105,6 +106,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: un
   /** Another leading tab may have sent the entry by the time that it gets the post, so it reads the store. */
   saved(entry: Entry): void {
     this.post("outbox");
+    this.#device?.session.hurry();
     void this.#device?.sender.load(entry);
   }
 
@@ -113,6 +115,16 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: un
       this.#join();
     else
       this.broadcast("wake");
+  }
+
+  /** It applies while this tab leads. */
+  setBackground(on: boolean): void {
+    if (on === this.#inBackground)
+      return;
+    this.#inBackground = on;
+    if (!on)
+      this.#device?.session.wake();
+    this.#tellDevice();
   }
 
   close(problem: Problem): Promise<void> {
@@ -158,7 +170,13 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: un
       return this.#onEvent(id, "state", identity.state);
     this.#options.temporary ||= this.#store.failed;
     this.#device = new Device(this.#url, this.#options, this.#store, writer, saved, emit, this.#upload);
-    this.#device.setAway(isHidden());
+    this.#tellDevice();
+  }
+
+  #tellDevice(): void {
+    if (this.#device)
+      this.#device.session.inBackground = this.#inBackground;
+    this.#device?.setAway(this.#inBackground || isHidden());
   }
 
   async #resign(): Promise<void> {
@@ -181,7 +199,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: un
   }
 
   #onVisibility(): void {
-    this.#device?.setAway(isHidden());
+    this.#tellDevice();
     this.#device?.session.wake();
     this.#unsure ||= !this.#writer;
     this.#election?.check();
@@ -224,6 +242,7 @@ export class Tabs extends Emitter<DeviceEvents & { logout: undefined; missed: un
     if (!this.#device || this.#options.anew)
       return;
     this.#device.session.update({}); // Copies the identity to it.
+    this.#device.tickets = undefined;
     if (this.#store.failed)
       this.post("failed");
     this.#writer!.after(() => this.#device && this.post("event", [this.#leader, "state", this.state]));

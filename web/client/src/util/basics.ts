@@ -14,8 +14,12 @@ export function within<T>(ms: number, promise: Promise<T>): Promise<T | undefine
     .finally(() => clearTimeout(timer));
 }
 
-/** Doubles from 0.1 to 5 seconds. Half of it is random, because many clients lose their node at once. */
-export const backoff = (failures: number): number => Math.min(50 * 2 ** failures, 2500) * (1 + Math.random());
+/**
+ * Doubles from 0.1 to 5 seconds, and in the background to 5 minutes. Half of it is random, because many clients lose
+ * their node at once.
+ */
+export const backoff = (failures: number, inBackground?: boolean): number =>
+  Math.min(50 * 2 ** failures, inBackground ? 150_000 : 2500) * (1 + Math.random());
 
 /** Unique, but no secret. */
 export const randomId = (): string => Math.random().toString(36).slice(2);

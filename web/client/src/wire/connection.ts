@@ -1,6 +1,6 @@
 // One WebSocket to a node: matches answers to requests, batches what leaves, and stays within the node's credit.
 
-import { ackMessages, ackPause, maxBatch, maxDepth, pagedRequests } from "../limits.js";
+import { ackMessages, ackPause, firstAckPause, maxBatch, maxDepth, pagedRequests } from "../limits.js";
 import { steadyTime } from "../util/basics.js";
 import { interrupted, ParleyError, toError } from "./errors.js";
 import { cutFallback, markUnknown, recordsIn } from "./messages.js";
@@ -93,12 +93,14 @@ export class Connection {
   }
 
   /**
-   * Needs no credit and gets no answer. During the pause behind an acknowledgement, further ones wait for its end or
-   * for another frame. `messages` counts those that the cursors cover.
+   * Needs no credit and gets no answer. It waits a moment for another frame, and longer behind another
+   * acknowledgement. `messages` counts those that the cursors cover.
    */
   acknowledge(cursors: Cursor[], messages = ackMessages): void {
     cursors.forEach(x => this.#acks.set(x.conversation, x));
     this.#ackedMessages += messages;
+    if (!this.#ackPause)
+      this.#pauseAcks(firstAckPause);
     this.#flush();
   }
 
@@ -118,12 +120,16 @@ export class Connection {
     const cursors = [...this.#acks.values()];
     this.#acks.clear();
     this.#ackedMessages = 0;
+    this.#pauseAcks(ackPause);
+    return JSON.stringify({ ack: { cursors } });
+  }
+
+  #pauseAcks(ms: number): void {
     clearTimeout(this.#ackPause);
     this.#ackPause = setTimeout(() => {
       this.#ackPause = undefined;
       this.#flush();
-    }, ackPause);
-    return JSON.stringify({ ack: { cursors } });
+    }, ms);
   }
 
   #flush(): void {
@@ -148,7 +154,7 @@ export class Connection {
   #receive(id: number | undefined, { member, value }: Frame): void {
     for (const record of recordsIn(value)) {
       markUnknown(record);
-      cutFallback(record as Said);
+      cutFallback(record);
       if ((record as Said).own_reactions)
         (record as Said).reacted = (record as Said).own_reactions;
     }

@@ -47,6 +47,10 @@ export function fold(records: Records, user: string): Message[] {
   return [...messages.values()];
 }
 
+/** Whether a view shows one of the folded messages. A thread has no tombstones of recalled or expired replies. */
+export const isShown = (x: Message, inThread?: boolean): boolean =>
+  inThread ? (x as Gone).why !== "recalled" : !x.apart;
+
 export const removeBefore = (records: Records, seq: number): void =>
   records.forEach(x => x.seq < seq && records.delete(x.seq));
 

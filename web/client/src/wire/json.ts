@@ -58,6 +58,10 @@ export type Account = {
   tenant?: string;
   /** The name of the user's profile of rights, if a backend has given one. */
   rights?: string;
+  /** A backend has deactivated the account. */
+  deactivated?: boolean;
+  /** The user moderates the watchable rooms of their tenant. */
+  moderator?: boolean;
 };
 
 /** One page of all accounts. */
@@ -159,6 +163,25 @@ export type AnnotationInput = {
 /** The app's own JSON object. */
 export type AppData = Record<string, unknown>;
 
+/** The settings of the whole app. */
+export type AppSettings = {
+  /** With `closed`, only backends, operators and JWTs create accounts. */
+  registration: Registration;
+  /** The directory of new users and rooms outside of tenants. Users who register get none. */
+  directory?: string;
+  /** The type of new rooms that are created without one. */
+  room_type?: string;
+  /** The visibility of new users' presence, until they change it. */
+  presence: Visibility;
+  /** Turns on the search for messages, and indexes the earlier ones. */
+  search: boolean;
+};
+
+/** Shows a word list that applies to the whole app. */
+export type AppWordsRequest = {
+  action: WordAction;
+};
+
 /** Reads the presence of users, or starts or stops watching it. */
 export type AskPresenceRequest = {
   /** The names of the users whose presence is wanted. */
@@ -168,6 +191,58 @@ export type AskPresenceRequest = {
 
 /** The people to whom a privacy setting gives a right. */
 export type Audience = "everybody" | "contacts" | "nobody";
+
+/** A page of the audit trail, oldest record first. */
+export type AuditPage = {
+  records: AuditRecord[];
+  /**
+   * The `page` of the next request. It is missing on the last page. With `user`, an empty page may be followed by
+   * others.
+   */
+  next?: Bytes;
+};
+
+/** A change of access, keys, settings or a tenant, an export or a deletion. */
+export type AuditRecord = {
+  /** Unique, and in the order of the times. */
+  id: Bytes;
+  time: Time;
+  /** The action, such as delete-tenant. Later releases may add actions. */
+  action: string;
+  /** One of user, backend, operator and node. */
+  actor_kind: string;
+  /** The name of a user, SERVICE/KEY for an API key, or the operator's key. */
+  actor: string;
+  tenant?: string;
+  /**
+   * The kind of what was changed, and its name or id: `tenant north`. A user who has been deleted has the hexadecimal
+   * id in the place of the name, also in `actor`.
+   */
+  target: string;
+  /** The new values, such as `after_days=30`. */
+  detail?: string;
+  /** The app's id of the user in `target`, until that user is deleted. */
+  app_id?: string;
+};
+
+/** Reads the audit trail, oldest record first. */
+export type AuditRecordsRequest = {
+  /**
+   * Only the records of this tenant, which may have been deleted. By default it is the tenant of the request, and
+   * without one the answer has all records.
+   */
+  tenant?: string;
+  /** Only records from this time on. */
+  since?: TimeInput;
+  /** Only records before this time. */
+  until?: TimeInput;
+  /** The `next` of the previous answer, or the `id` of a record. The page begins behind it. */
+  page?: Bytes;
+  /** The most records in the page: up to 100, which is the default. */
+  limit?: number;
+  /** Only the records whose target is this user, who may have been deleted. */
+  user?: string;
+};
 
 /** A string of bytes in base64. */
 export type Base64 = string;
@@ -262,6 +337,16 @@ export type BroadcastRequest = {
   also_in_room?: boolean;
 };
 
+/** Lists the open rooms of a directory, with member counts. */
+export type BrowseRoomsRequest = {
+  /** Only services name a directory; users browse the one in which they are listed. */
+  directory?: string;
+  /** The `next` of the previous answer. Leave it out to get the first page. */
+  page?: Bytes;
+  /** The greatest number of rooms on the page, up to 256. The default is 50. */
+  limit?: number;
+};
+
 /** A string of bytes, written as two hexadecimal digits each. */
 export type Bytes = string;
 
@@ -278,6 +363,12 @@ export type CanChange = {
    * that it shows.
    */
   stale?: boolean;
+};
+
+/** Cancels a scheduled deletion. The tenant gets back the state that it had before. */
+export type CancelTenantDeletionRequest = {
+  /** The name of the tenant. */
+  tenant: string;
 };
 
 /** The reports of a message, a room or a user, or the flag of a word list. */
@@ -312,6 +403,12 @@ export type Case = {
 /** The state of a case. Only operators lock. */
 export type CaseDecision =
   | "open" | "dismissed" | "erased" | "locked";
+
+/** Identifies a case. */
+export type CaseName = {
+  conversation: Id;
+  seq: number;
+};
 
 /** One report of a case. */
 export type CaseReport = {
@@ -470,6 +567,8 @@ export type ChangeRoomRequest = {
   type?: string;
   /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
   picture?: Base64;
+  /** Stores no event if the setting has this value already. A picture always counts as changed. */
+  if_changed?: boolean;
 };
 
 /**
@@ -495,6 +594,15 @@ export type ChatsRequest = {
   page?: string;
   /** The greatest number of entries on the page, up to 256. */
   limit?: number;
+};
+
+/** Takes messages of a live room off the screens of its members. */
+export type ClearLiveRequest = {
+  room: Id;
+  /** The authors of the messages. */
+  members: string[];
+  /** The `time` of one message. Without it, all messages of the authors are cleared. */
+  time?: TimeInput;
 };
 
 /** A frame from a client has a request id and exactly one request. */
@@ -642,8 +750,9 @@ export type ClientFrame = {
   /** Reads the text that a growing message has so far, for a reader that has missed a piece. */
   growing?: GrowingRequest;
   /**
-   * Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. The user or room need
-   * not exist. Any API key may send this request.
+   * Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. For an API key, the
+   * user or room need not exist. A user can resolve only the key of a room of which they are a member, or which their
+   * directory lists.
    */
   resolve?: ResolveRequest;
   /** Shows a room and its settings to a member or a backend. */
@@ -784,6 +893,49 @@ export type ClientFrame = {
   usage?: UsageRequest;
   /** Replaces the quotas of a tenant. */
   put_quotas?: PutQuotasRequest;
+  /** Tells how far the deletion of an account has come. This and the next five need the feature `erasure`. */
+  get_user_deletion?: GetUserDeletionRequest;
+  /** Deletes a room or a direct chat, and erases its data from the disks of all nodes. */
+  erase_conversation?: EraseConversationRequest;
+  /** Tells how far the last deletion of a conversation has come. */
+  get_conversation_deletion?: GetConversationDeletionRequest;
+  /** Deletes a tenant, and erases its data from the disks of all nodes. */
+  erase_tenant?: EraseTenantRequest;
+  /** Tells how far the last deletion of a tenant has come. */
+  get_tenant_deletion?: GetTenantDeletionRequest;
+  /** Deletes a case with its evidence. */
+  delete_case?: DeleteCaseRequest;
+  /** Suspends a tenant, and deletes it after some days. A repeat keeps the date. */
+  schedule_tenant_deletion?: ScheduleTenantDeletionRequest;
+  /** Cancels a scheduled deletion. The tenant gets back the state that it had before. */
+  cancel_tenant_deletion?: CancelTenantDeletionRequest;
+  /** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
+  deactivate_user?: DeactivateUserRequest;
+  /** Lets a deactivated user in again, if the tenant has a free seat. */
+  reactivate_user?: ReactivateUserRequest;
+  /** Reads the audit trail, oldest record first. */
+  audit_records?: AuditRecordsRequest;
+  /**
+   * Shows a room live on this connection. A non-member gets its new records, and everybody gets the viewer count and,
+   * with the permission `see_members`, changes of the members.
+   */
+  watch?: WatchRequest;
+  /** Ends a watch. */
+  unwatch?: UnwatchRequest;
+  /** Lists the open rooms of a directory, with member counts. */
+  browse_rooms?: BrowseRoomsRequest;
+  /** Issues a read-only token for anonymous viewers of watchable rooms. Use it with `quiet_login`, or over HTTP. */
+  issue_viewer_token?: IssueViewerTokenRequest;
+  /** Takes messages of a live room off the screens of its members. */
+  clear_live?: ClearLiveRequest;
+  /** Replaces the settings of the whole app. */
+  put_settings?: PutSettingsRequest;
+  /** Shows the settings of the whole app. */
+  settings?: SettingsRequest;
+  /** Replaces a word list that applies to the whole app. */
+  put_app_words?: PutAppWordsRequest;
+  /** Shows a word list that applies to the whole app. */
+  app_words?: AppWordsRequest;
 };
 
 /** The id that the sender gave a message. */
@@ -1102,6 +1254,10 @@ export type Conversation = {
   kept_from?: number;
   /** The node skips the records before `next` because of `max_backlog`. Only a push has this field. */
   skipped?: boolean;
+  /** The time of the last message of the timeline, or of the user's joining if that was later. */
+  sort_time?: Time;
+  /** The unread thread-only replies that mention the user, up to 64. */
+  thread_mentions?: number;
   /** The address at which the node serves the picture. */
   picture_url?: string;
 };
@@ -1230,6 +1386,8 @@ export type ConversationsPage = {
    * so the order, the filters and the totals may be wrong, too.
    */
   partial?: boolean;
+  /** The sum of `thread_mentions` over all pages. */
+  thread_mentions?: number;
   /** The `page` of the next request. It is left out on the last page. */
   next?: string;
 };
@@ -1265,6 +1423,10 @@ export type ConversationsRequest = {
   current?: boolean;
   /** Each row includes its `preview`. It needs the feature `exact_list`. */
   previews?: boolean;
+  /** Each row includes its `preview`, and no `last`. It needs the feature `compact`. */
+  compact?: boolean;
+  /** Orders and pages the list by `sort_time`, and not by `active`. Over HTTP this is the default. */
+  by_sort_time?: boolean;
   /** The list to read. The default is `shown`. */
   which?: ConversationList;
   /** The `next` of the previous answer. Leave it out to get the first page. */
@@ -1327,6 +1489,11 @@ export type CursorInput = {
   seq: number;
 };
 
+/** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
+export type DeactivateUserRequest = {
+  name: string;
+};
+
 /** Dismisses a case, or erases its messages. */
 export type DecideCaseRequest = {
   conversation: ConversationInput;
@@ -1337,6 +1504,13 @@ export type DecideCaseRequest = {
   version?: number;
   /** A message for those who reported, and after `erased` also for the author. */
   tell?: string;
+};
+
+/** Deletes a case with its evidence. */
+export type DeleteCaseRequest = {
+  conversation: ConversationInput;
+  /** The seq of the reported message, or 0 for a room or a user. */
+  seq: number;
 };
 
 /** Deletes a room or a direct chat permanently. This and the next five need the feature `lifecycle`. */
@@ -1365,6 +1539,25 @@ export type DeleteTenantRequest = {
   tenant: string;
 };
 
+/** The receipt of the deletion of a user, a conversation or a tenant. */
+export type Deletion = {
+  state: DeletionState;
+  /** The time at which the deletion began, or was scheduled. */
+  requested: Time;
+  /** The time at which the last node had purged its disk. */
+  finished?: Time;
+  /** A description of what the deletion is waiting for, meant for display. */
+  waits_for?: string;
+  /**
+   * The places that still have some of the data: `evidence` of a case, or `events` that wait for a webhook or a feed.
+   */
+  retained_by?: string[];
+  /** The cases that retain data, up to 16 of them. */
+  cases?: CaseName[];
+  /** The time at which a tenant's scheduled deletion begins. */
+  delete_at?: Time;
+};
+
 /** A closed account. */
 export type DeletionData = {
   /** The name of the user. */
@@ -1376,6 +1569,15 @@ export type DeletionData = {
   /** The app's id of the user. */
   id?: string;
 };
+
+/**
+ * A deletion ends at `deleted`, and an erasure at `erased`.
+ * - `deleted`: No request returns the data. It stays on disk until a compaction or an erasure.
+ * - `retained`: All is erased except what `retained_by` names. It becomes `erased` once that is gone.
+ * - `scheduled`: The tenant is suspended until `delete_at`, and the deletion can still be cancelled.
+ */
+export type DeletionState =
+  | "deleting" | "deleted" | "erasing" | "retained" | "erased" | "scheduled";
 
 /** The way of one message to one user. */
 export type Delivery = {
@@ -1514,6 +1716,22 @@ export type EnterRequest = {
   look?: boolean;
 };
 
+/** Deletes a room or a direct chat, and erases its data from the disks of all nodes. */
+export type EraseConversationRequest = {
+  conversation: ConversationInput;
+  /**
+   * An idempotency key, on a request-only connection. For at least a day, a repeat does not delete the later messages
+   * of a direct chat.
+   */
+  counter?: CounterInput;
+};
+
+/** Deletes a tenant, and erases its data from the disks of all nodes. */
+export type EraseTenantRequest = {
+  /** The name of the tenant. */
+  tenant: string;
+};
+
 /** Closes an account, and erases its data from the disks of all nodes. */
 export type EraseUserRequest = {
   name: string;
@@ -1530,11 +1748,13 @@ export type Erasure = {
    * feed.
    */
   retained_by?: string[];
+  /** The cases that retain data, up to 16 of them. */
+  cases?: CaseName[];
 };
 
 /**
  * An erasure is pending until every node has purged its disk.
- * - `retained`: All is erased except what `retained_by` names. Repeat the erasure once that is gone.
+ * - `retained`: All is erased except what `retained_by` names. It becomes `erased` once that is gone.
  */
 export type ErasureState = "pending" | "erased" | "retained";
 
@@ -1976,6 +2196,11 @@ export type GetCaseRequest = {
   with?: string[];
 };
 
+/** Tells how far the last deletion of a conversation has come. */
+export type GetConversationDeletionRequest = {
+  conversation: ConversationInput;
+};
+
 /** Tells whether that is finished. */
 export type GetErasureRequest = {
   name: string;
@@ -2005,10 +2230,21 @@ export type GetRoomRequest = {
   room: Id;
 };
 
+/** Tells how far the last deletion of a tenant has come. */
+export type GetTenantDeletionRequest = {
+  /** The name of the tenant. */
+  tenant: string;
+};
+
 /** Shows a tenant, and how far its deletion has come. */
 export type GetTenantRequest = {
   /** The name of the tenant. */
   tenant: string;
+};
+
+/** Tells how far the deletion of an account has come. This and the next five need the feature `erasure`. */
+export type GetUserDeletionRequest = {
+  name: string;
 };
 
 /**
@@ -2195,6 +2431,8 @@ export type HistoryRequest = {
    * reactions and recalls are left out. It needs the feature `exact_list`.
    */
   folded?: boolean;
+  /** The events that a folded page leaves out. */
+  skip?: SkippedEvents;
 };
 
 /** The id of a user or a conversation: 32 hexadecimal digits. */
@@ -2408,6 +2646,14 @@ export type IssueTokenRequest = {
   device?: string;
 };
 
+/** Issues a read-only token for anonymous viewers of watchable rooms. Use it with `quiet_login`, or over HTTP. */
+export type IssueViewerTokenRequest = {
+  /** The rooms that its holders may watch, at most 16. */
+  rooms: Id[];
+  /** How long the token is valid, at most a day. The default is an hour. */
+  seconds?: number;
+};
+
 /** Joins a room, accepts an invitation, or asks an admin for admission. */
 export type JoinRequest = {
   room: Id;
@@ -2552,6 +2798,16 @@ export type ListScheduledRequest = {
   page?: Bytes;
 };
 
+/** Remove the messages of this user from the screen of a live room. */
+export type LiveCleared = {
+  conversation: Id;
+  user_id: Id;
+  /** Only messages from this time on. */
+  since: Time;
+  /** Only messages up to this time. */
+  until: Time;
+};
+
 /** A place on Earth. */
 export type Location = {
   /** The latitude in degrees north of the equator. */
@@ -2619,6 +2875,16 @@ export type LoginRequest = {
    * needs the feature `exact_list`.
    */
   max_backlog?: number;
+  /**
+   * With `row_updates`: the node may push `counts` if a row has only been read, and pushed rows have no `last`. It
+   * needs the feature `compact`.
+   */
+  compact?: boolean;
+  /**
+   * The node pushes `people` after a message whose sender's profile this connection has not got yet. It needs the
+   * feature `compact`.
+   */
+  profiles?: boolean;
   /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
   /** The token of the device, or a short token. */
@@ -2705,6 +2971,17 @@ export type MemberBannedEvent = {
   time: Time;
   type: "member.banned";
   data: RoomLogData;
+};
+
+/** Members of a watched room have come, gone, or got another role. */
+export type MemberChanges = {
+  conversation: Id;
+  /** The new and the changed members, without their cursors and mutes. */
+  members: Member[];
+  /** The ids of the users who are no longer members. */
+  left: Id[];
+  /** The number of members. */
+  total: number;
 };
 
 /** Users were invited to a room. */
@@ -2906,6 +3183,11 @@ export type MembersRequest = {
    * app's data of memberships and profiles.
    */
   with?: string[];
+  /**
+   * Lists only the members whose name or display name has words that begin with these. The page includes their
+   * profiles.
+   */
+  prefix?: string;
 };
 
 /**
@@ -3178,6 +3460,8 @@ export type PeoplePage = {
   people: Profile[];
   /** A search in a directory may have further hits. More letters or words find them. */
   incomplete?: boolean;
+  /** In a push: the users whose accounts were closed. The client forgets their profiles. */
+  closed?: Id[];
 };
 
 /** Reads the profiles of several users. Unknown names are left out. */
@@ -3328,6 +3612,11 @@ export type Profile = {
   data?: AppData;
   /** The rights that the user has. Only one's own profile shows them. */
   can?: string[];
+  /**
+   * A backend has set the avatar. Without this, a client should load its URL only with the app's consent, because the
+   * host sees each reader.
+   */
+  avatar_trusted?: boolean;
   /** The address at which the node serves the picture that the user has uploaded. */
   avatar_url?: string;
 };
@@ -3435,6 +3724,13 @@ export type PushWordsInput = {
   call?: string;
 };
 
+/** Replaces a word list that applies to the whole app. */
+export type PutAppWordsRequest = {
+  action: WordAction;
+  /** A word or a phrase in each line. An empty text deletes the list. */
+  lines?: string;
+};
+
 /**
  * Uploads a piece of a file. Pieces must come in order. A request without data only asks how much of the file the node
  * holds. The node answers the last piece once the file is durable.
@@ -3483,6 +3779,35 @@ export type PutRoomTypeRequest = {
   threads_apart?: boolean;
   /** Every message causes push notifications, also in a room of more than 256 members. */
   push_every_message?: boolean;
+  /**
+   * One of `roles`. With it, non-members may watch the open rooms of this type, and have those permissions of the role
+   * that let them write, react and see the members.
+   */
+  watcher_role?: string;
+  /**
+   * Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`. The other fields override
+   * them, and a role replaces the preset's role of the same name.
+   */
+  preset?: string;
+  /**
+   * The names of the preset's fields that are turned off, such as `threads_apart`. Over HTTP, the value false or an
+   * empty text does the same.
+   */
+  without?: string[];
+};
+
+/** Replaces the settings of the whole app. */
+export type PutSettingsRequest = {
+  /** With `closed`, only backends, operators and JWTs create accounts. */
+  registration?: Registration;
+  /** The directory of new users and rooms outside of tenants. Users who register get none. */
+  directory?: string;
+  /** The type of new rooms that are created without one. */
+  room_type?: string;
+  /** The visibility of new users' presence, until they change it. */
+  presence?: Visibility;
+  /** Turns on the search for messages, and indexes the earlier ones. */
+  search?: boolean;
 };
 
 /** Creates a tenant, or suspends or resumes it. */
@@ -3491,7 +3816,10 @@ export type PutTenantRequest = {
   tenant: string;
   /** The tenant's users and bound keys are disconnected, and cannot log in. */
   suspended?: boolean;
-  /** Suspends the tenant, and deletes it so many days from now. A request without it cancels that. */
+  /**
+   * Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A request without it cancels
+   * that.
+   */
   delete_after_days?: number;
 };
 
@@ -3523,6 +3851,10 @@ export type PutUserRequest = {
   locked_until?: TimeOrForever;
   /** The name of the user's profile of rights, or an empty text for the default one. */
   rights?: string;
+  /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
+  moderator?: boolean;
+  /** The user chose this avatar, so the profile does not get `avatar_trusted`. */
+  avatar_from_user?: boolean;
 };
 
 /** Replaces a word list of the tenant or of a room type. */
@@ -3601,6 +3933,16 @@ export type QuietLoginRequest = {
    * needs the feature `exact_list`.
    */
   max_backlog?: number;
+  /**
+   * With `row_updates`: the node may push `counts` if a row has only been read, and pushed rows have no `last`. It
+   * needs the feature `compact`.
+   */
+  compact?: boolean;
+  /**
+   * The node pushes `people` after a message whose sender's profile this connection has not got yet. It needs the
+   * feature `compact`.
+   */
+  profiles?: boolean;
   /** The user's password. A login has exactly one of `password`, `token` and `jwt`. */
   password?: string;
   /** The token of the device, or a short token. */
@@ -3655,6 +3997,11 @@ export type ReactionsRequest = {
   votes?: boolean;
 };
 
+/** Lets a deactivated user in again, if the tenant has a free seat. */
+export type ReactivateUserRequest = {
+  name: string;
+};
+
 /** One user's reactions to a message. */
 export type Reactor = {
   user_id: Id;
@@ -3667,11 +4014,27 @@ export type Reactor = {
 /** Marks all conversations and threads of the user as read. */
 export type ReadAllRequest = object;
 
+/** The part of a row of the list that changes when the user reads. A field that is left out is 0. */
+export type ReadCounts = {
+  conversation: Id;
+  /** The counts are those of the row with this `head`. */
+  head: number;
+  read: number;
+  unread?: number;
+  mentions?: number;
+  unread_from?: number;
+};
+
 /** Marks all messages of a conversation up to the given seq as read. */
 export type ReadRequest = {
   conversation: ConversationInput;
-  /** The seq of the message, which is its number in the conversation. */
+  /** The seq of the last message that the user has read. */
   seq: number;
+  /**
+   * The answer is `counts` instead of `conversation`, and the mark itself causes no row update for this device. It
+   * needs the feature `compact`.
+   */
+  compact?: boolean;
 };
 
 /** The members who have received and read a message, apart from its sender. */
@@ -3793,6 +4156,9 @@ export type RegisterRequest = {
   password: string;
 };
 
+/** Whether people may create accounts with a name and a password. */
+export type Registration = "open" | "closed";
+
 /** A new account. */
 export type RegistrationData = {
   /** The name of the user. */
@@ -3913,8 +4279,9 @@ export type ReportRequest = {
 export type ReportsRequest = object;
 
 /**
- * Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. The user or room need
- * not exist. Any API key may send this request.
+ * Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. For an API key, the user
+ * or room need not exist. A user can resolve only the key of a room of which they are a member, or which their
+ * directory lists.
  */
 export type ResolveRequest = {
   text?: string;
@@ -4305,6 +4672,14 @@ export type Room = {
    * has this field.
    */
   limited?: string[];
+  /** The number of members. Only `get_room` and `browse_rooms` give it. */
+  members?: number;
+  /** Non-members may watch the room. Only `get_room` and `browse_rooms` give it. */
+  watchable?: boolean;
+  /** The approximate number of connections that watch the room. Only `get_room` gives it. */
+  viewers?: number;
+  /** The time by which `query_rooms` orders the room: that of its last message. */
+  sort_time?: Time;
   /** The address at which the node serves the picture. */
   picture_url?: string;
 };
@@ -4526,6 +4901,21 @@ export type RoomType = {
   threads_apart?: boolean;
   /** Every message causes push notifications, also in a room of more than 256 members. */
   push_every_message?: boolean;
+  /**
+   * One of `roles`. With it, non-members may watch the open rooms of this type, and have those permissions of the role
+   * that let them write, react and see the members.
+   */
+  watcher_role?: string;
+  /**
+   * Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`. The other fields override
+   * them, and a role replaces the preset's role of the same name.
+   */
+  preset?: string;
+  /**
+   * The names of the preset's fields that are turned off, such as `threads_apart`. Over HTTP, the value false or an
+   * empty text does the same.
+   */
+  without?: string[];
 };
 
 /** One page of rooms. */
@@ -4614,6 +5004,14 @@ export type ScheduleRequest = {
    * The conversation, as its id or as @ and a user's name. The first message to @bob creates the direct chat with bob.
    */
   to: ConversationInput;
+};
+
+/** Suspends a tenant, and deletes it after some days. A repeat keeps the date. */
+export type ScheduleTenantDeletionRequest = {
+  /** The name of the tenant. */
+  tenant: string;
+  /** The deletion begins so many days from now. Another number than before sets a new date. */
+  after_days: number;
 };
 
 /** A message that is scheduled for later. */
@@ -4912,6 +5310,7 @@ export type ServerFrame = {
   room?: Room;
   user?: User;
   token?: ShortToken;
+  /** The node also pushes this to a device that has logged in with `profiles`. */
   people?: PeoplePage;
   imported?: Imported;
   exported?: Exported;
@@ -4948,6 +5347,21 @@ export type ServerFrame = {
   user_export?: UserExport;
   erasure?: Erasure;
   usage?: Usage;
+  /** The node also pushes this to a device that has logged in with `compact`. */
+  counts?: ReadCounts;
+  deletion?: Deletion;
+  audit_records?: AuditPage;
+  /**
+   * The node also pushes this after it has checked a watch again. Changes of the members may have been missed then.
+   */
+  watching?: Watching;
+  watched?: Watched;
+  watch_gap?: WatchGap;
+  watch_ended?: WatchEnded;
+  viewers?: Viewers;
+  member_changes?: MemberChanges;
+  live_cleared?: LiveCleared;
+  settings?: AppSettings;
 };
 
 /** The device is now logged in. */
@@ -5059,6 +5473,8 @@ export type SetPushRequest = {
   /** FCM sends data messages to this Android device, and the app shows the notifications itself. */
   data_only?: boolean;
   words?: PushWordsInput;
+  /** The badge of this device also counts mentions in thread-only replies. */
+  thread_mentions?: boolean;
 };
 
 /** Sets the hours in which the user's notifications make no sound. */
@@ -5085,6 +5501,9 @@ export type SetRosterRequest = {
   data?: AppData;
   directory?: string;
 };
+
+/** Shows the settings of the whole app. */
+export type SettingsRequest = object;
 
 /** Confirms a batch of a feed, or extends its lease. If the lease has ended, the answer is `conflict`. */
 export type SettleRequest = {
@@ -5123,6 +5542,10 @@ export type SignalRequest = {
   /** A JSON object of up to 1 KiB. */
   data?: AppData;
 };
+
+/** `hidden` are the events `members_changed`, and `members` all events about members. */
+export type SkippedEvents =
+  | "none" | "hidden" | "members" | "events";
 
 /** A stay is one period of membership, given as the range of seqs that the member sees. */
 export type Stay = {
@@ -5460,6 +5883,11 @@ export type UnsealedText = {
   text: string;
 };
 
+/** Ends a watch. */
+export type UnwatchRequest = {
+  conversation: ConversationInput;
+};
+
 /** A tenant's usage in one month. */
 export type Usage = {
   tenant: string;
@@ -5530,6 +5958,10 @@ export type User = {
   locked_by_app?: boolean;
   /** The tenant's quota of users, if it has one. Concurrent requests can exceed it. */
   max_users?: number;
+  /** A backend has deactivated the account. */
+  deactivated?: boolean;
+  /** The user moderates the watchable rooms of their tenant. */
+  moderator?: boolean;
   /** The address at which the node serves the picture that the user has uploaded. */
   avatar_url?: string;
 };
@@ -5564,6 +5996,7 @@ export type UserChangesInput = {
   confined?: boolean;
   directory?: boolean;
   rights?: boolean;
+  moderator?: boolean;
 };
 
 /** The user whom an event is about. */
@@ -5700,6 +6133,12 @@ export type VersionsRequest = {
   seq: number;
 };
 
+/** The approximate number of connections that watch a room has changed. */
+export type Viewers = {
+  conversation: Id;
+  count: number;
+};
+
 /** The people who may see a user's presence. */
 export type Visibility = "contacts" | "everyone" | "nobody";
 
@@ -5727,6 +6166,54 @@ export type VoteRequest = {
    * list takes that back.
    */
   options: number[];
+};
+
+/** The user may no longer watch the room. */
+export type WatchEnded = {
+  conversation: Id;
+  /** The error with which the node would refuse a new `watch`. */
+  error: Error;
+};
+
+/** A watcher has missed these records, which may include edits and recalls of earlier messages. */
+export type WatchGap = {
+  conversation: Id;
+  from: number;
+  to: number;
+};
+
+/**
+ * Shows a room live on this connection. A non-member gets its new records, and everybody gets the viewer count and,
+ * with the permission `see_members`, changes of the members.
+ */
+export type WatchRequest = {
+  conversation: ConversationInput;
+};
+
+/** New records of a room that a non-member watches. Do not acknowledge them. */
+export type Watched = {
+  conversation: Id;
+  /** Oldest first. Events about members are left out, so seqs may be skipped. */
+  messages: Message[];
+  /** The profiles of their senders. */
+  people?: Profile[];
+};
+
+/** The state of a watch. */
+export type Watching = {
+  conversation: Id;
+  /** The records after this seq come as `watched`. */
+  head: number;
+  /** The lowest seq that a non-member may read from the history while the watch lasts. */
+  first: number;
+  /** The user is a member, so the records come as ordinary messages and not as `watched`. */
+  member: boolean;
+  /** The approximate number of connections that watch the room. */
+  viewers: number;
+  /** The number of members. */
+  members: number;
+  /** The permissions that the user has in the room. */
+  can: string[];
 };
 
 /**
@@ -5932,6 +6419,26 @@ export type Answers = {
   get_erasure: Erasure;
   usage: Usage;
   put_quotas: Tenant;
+  get_user_deletion: Deletion;
+  erase_conversation: Deletion;
+  get_conversation_deletion: Deletion;
+  erase_tenant: Deletion;
+  get_tenant_deletion: Deletion;
+  delete_case: Done;
+  schedule_tenant_deletion: Deletion;
+  cancel_tenant_deletion: Tenant;
+  deactivate_user: User;
+  reactivate_user: User;
+  audit_records: AuditPage;
+  watch: Watching;
+  unwatch: Done;
+  browse_rooms: ActiveRooms;
+  issue_viewer_token: ShortToken;
+  clear_live: Done;
+  put_settings: AppSettings;
+  settings: AppSettings;
+  put_app_words: Done;
+  app_words: WordList;
 };
 
 export const eventKinds: readonly EventKind[] = [

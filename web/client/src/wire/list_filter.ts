@@ -13,6 +13,9 @@ export interface ListFilter {
   unread?: boolean;
 }
 
+/** An older node states no `sort_time`. */
+export const sortTimeOf = (row: ConversationInfo): number => row.sort_time ?? row.active;
+
 /** The node folds more letters than this, such as ß. */
 const fold = (text: string) => text.normalize("NFKD").replace(/[\u0300-\u036f]/g, "").toLowerCase();
 

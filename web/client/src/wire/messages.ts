@@ -103,10 +103,15 @@ export const namesIn = (x: Message): string[] =>
 export const beginsStay = (x: Message, user: string): boolean =>
   x.type === "event" && ["joined", "added"].includes(x.event_kind) && x.members.includes(user);
 
+/** The users whose stays in a room end with this message. */
+export const leaversIn = (x?: Message): string[] =>
+  x?.type === "event" && ["left", "removed"].includes(x.event_kind) ? x.members : [];
+
+export const endsStay = (x: Message | undefined, user: string): boolean => leaversIn(x).includes(user);
+
 /** Whether the user may read more or less of a room's past after this message. */
-export const changesPast = (x: Message, user: string): boolean => beginsStay(x, user)
-  || x.type === "event" && (["past_shared", "history_closed"].includes(x.event_kind)
-    || ["left", "removed"].includes(x.event_kind) && x.members.includes(user));
+export const changesPast = (x: Message, user: string): boolean => beginsStay(x, user) || endsStay(x, user)
+  || x.type === "event" && ["past_shared", "history_closed"].includes(x.event_kind);
 
 /** Whether the user may do more or less after this message, although no `can` is pushed. */
 export const changesPermissions = (x: Message, user: string): boolean =>

@@ -30,8 +30,10 @@ const needs: Record<string, Needs> = {
     annotate: true, vote: true, end_poll: true, signal: true, schedule: true, unschedule: true, list_scheduled: true,
     files: true, search_all: true, unread_threads: true, read_all: true,
   },
+  channels: { members: ["prefix"], watch: true, unwatch: true, browse_rooms: true, clear_live: true },
   readers: { create_room: ["sealed"] },
   policy: { create_room: ["type"] },
+  settings: { resolve: true },
   push: { ...inContent("alert"), change_conversation: ["notify"], set_push: true, push: true, set_quiet_hours: true },
   apps: {
     ...inContent("data", "stoppable"),
@@ -48,6 +50,8 @@ const optional: Record<string, string[]> = {
   additions: ["also_in_room"],
   apps: ["shared", "with"],
   changes: ["with_cursor", "changed_since"],
+  channels: ["skip", "by_sort_time", "thread_mentions"],
+  compact: ["compact"],
   exact_list: ["previews", "folded", "unseen_from"],
   mention_spans: ["mention_spans"],
 };

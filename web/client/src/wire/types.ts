@@ -8,6 +8,7 @@ export type {
   Link as RoomLink, Location as Place, Member, MembersPage, Piece, Presence, Privacy, Profile, Reason, Receipt, Report,
   Reactor, Retention, Role, Room as RoomInfo, Sealed as SealedBody, Thread, Thumbnail, Visibility,
   Alert, Notify, PushApp, PushState, QuietHours, Annotation, FileFilter, Poll, PushText, Signal, Tally,
+  LiveCleared, MemberChanges, WatchGap, Watching,
 } from "./json.js";
 
 /** Only the fields `K` are required, so that a program that builds such an object need not give the others. */
@@ -152,6 +153,9 @@ interface OwnFrames {
   conversation: ConversationInfo;
   conversations: ListPage;
   device_added: Device;
+  watched: Omit<json.Watched, "messages"> & { messages: Message[] };
+  /** It has no `error` if a tab has ended the watch. */
+  watch_ended: { conversation: string; error?: Problem };
 }
 
 type Frames = OwnFrames & Required<Omit<json.ServerFrame, "id" | keyof OwnFrames>>;

@@ -278,10 +278,11 @@ async function policy(backend: Caller, bob: Caller): Promise<void> {
     members: [{ user: "bob", app_role: "teacher" }, { user: "@ada", role: "admin" }] });
   await bob.ask("members", { room });
   await bob.ask("get_room", { room });
-  const { seq } = await bob.ask("send", ...each({ to: room }, { text: "darn" }, { text: "heck" }));
+  const { seq } = await bob.ask("send", ...each({ to: room }, { text: "darn" }, { text: "héck" }));
   await backend.askUntil("cases", { limit: 256 }, /7b/);
   await backend.ask("get_case", { conversation: room, seq, with: ["people"] });
   await backend.ask("decide_case", { conversation: room, seq, decision: "dismissed" });
+  await backend.ask("delete_case", { conversation: room, seq });
   await backend.ask("change_members", { room, members: ["ada"], app_role: "teacher" });
   await backend.refused("add_outsiders", { room, outsiders: ["eve"] });
   await backend.ask("change_room", { room, type: "" });
@@ -336,10 +337,21 @@ async function lifecycle(backend: Caller): Promise<void> {
   await backend.ask("usage", { tenant: "desk", month: "2020-02" });
   await backend.ask("put_user", { name: "gone" });
   const { conversation } = await backend.ask("send", { to: "@gone", text: "bye" });
+  await backend.ask("deactivate_user", { name: "gone" });
+  await backend.ask("reactivate_user", { name: "gone" });
+  await backend.ask("schedule_tenant_deletion", { tenant: "desk", after_days: 30 });
+  await backend.ask("cancel_tenant_deletion", { tenant: "desk" });
+  await backend.ask("audit_records", { tenant: "desk", since: 1, limit: 2 });
   await backend.ask("export_user", { name: "gone" });
   await backend.ask("delete_conversation", { conversation });
+  await backend.askUntil("get_conversation_deletion", { conversation }, /deleted/);
+  await backend.ask("erase_conversation", { conversation });
+  await backend.askUntil("get_conversation_deletion", { conversation }, /erased/);
   await backend.ask("erase_user", { name: "gone" });
   await backend.askUntil("get_erasure", { name: "gone" }, /erased/);
+  await backend.ask("get_user_deletion", { name: "gone" });
+  await backend.ask("erase_tenant", { tenant: "desk" });
+  await backend.askUntil("get_tenant_deletion", { tenant: "desk" }, /erased/);
 }
 
 async function mistakes(ada: Caller): Promise<void> {
@@ -419,6 +431,48 @@ async function push(ada: Caller): Promise<void> {
   await ada.ask("change_conversation", { conversation, notify: "mentions" }, { conversation, notify: "all" });
 }
 
+async function channels(backend: Caller, ada: Caller, bob: Caller): Promise<void> {
+  const roles = [{ name: "audience", can: ["write", "see_members"] }];
+  await backend.ask("put_room_type", { type: "stream", roles, watcher_role: "audience" });
+  const { room } = await backend.ask("create_room",
+    { title: "stream", type: "stream", access: "open", directory: "stage", members: ["ada"], nonce: 90 });
+  const conversation = room;
+  await bob.ask("watch", { conversation });
+  await ada.ask("send", { to: room, text: "on air" });
+  await bob.pushed("watched");
+  await bob.ask("members", { room, prefix: "ad" });
+  await bob.ask("history", { conversation, folded: true, skip: "members" });
+  await backend.askUntil("browse_rooms", { directory: "stage" }, /stream/);
+  await backend.ask("issue_viewer_token", { rooms: [room], seconds: 60 });
+  await ada.ask("leave", { room });
+  await bob.pushed("member_changes");
+  await backend.ask("expel", { room, members: ["bob"] });
+  await bob.pushed("watch_ended");
+  await bob.ask("unwatch", { conversation });
+  const live = await ada.ask("create_room", { title: "live", live: true, nonce: 91 });
+  await ada.askUntil("conversations", { title: "live", by_sort_time: true }, /"live"/);
+  await ada.ask("clear_live", { room: live.room, members: ["ada"], time: 1 });
+  await ada.pushed("live_cleared");
+}
+
+/** Ends with the default settings and no word list. */
+async function settings(backend: Caller, ada: Caller, bob: Caller): Promise<void> {
+  await backend.ask("put_room_type", { type: "channel", preset: "team", without: ["threads_apart"] });
+  await backend.ask("rights", {});
+  await backend.ask("put_settings",
+    { registration: "closed", directory: "team", room_type: "channel", presence: "everyone", search: true });
+  await backend.ask("settings", {});
+  await backend.ask("put_settings", {});
+  await backend.ask("put_app_words", { action: "mask", lines: "darn\nhéck" });
+  await backend.ask("app_words", { action: "mask" });
+  await backend.ask("put_app_words", { action: "mask", lines: "" });
+  const { room } = await backend.ask("create_room", { nonce: 92, title: "lobby", key: "lobby", members: ["ada"] });
+  await backend.ask("change_room", ...each({ room, if_changed: true }, { title: "lobby" }, { title: "hall" }));
+  await ada.ask("resolve", { text: "key:lobby" });
+  await bob.refused("resolve", { text: "key:lobby" }, { text: "id:7" });
+  backend.hide(room as string);
+}
+
 export async function everyRequest(node: Node, open: OpenSocket): Promise<Transcript> {
   const transcript: Transcript = [];
   const greeted = async () => {
@@ -439,7 +493,8 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   for (const part of [people, messages, growing, rooms, contacts, safety, mistakes, sealing, rich, push])
     await part(ada, bob);
   await services(service);
-  const key = await node.addKey("app", "users", "act", "rooms", "read", "import", "configure", "moderate", "send");
+  const key = await node.addKey("app", "users", "act", "rooms", "read", "import", "configure", "moderate", "send",
+    "audit");
   const [name, token] = key.replace("parley_sk_", "").split("~");
   const backend = await greeted();
   await backend.ask("quiet_login", { name, token });
@@ -449,6 +504,8 @@ export async function everyRequest(node: Node, open: OpenSocket): Promise<Transc
   await feeds(node, backend, ada);
   await policy(backend, bob);
   await additions(backend, ada, bob);
+  await channels(backend, ada, bob);
+  await settings(backend, ada, bob);
   await lifecycle(backend);
   await ada.ask("ping", {});
   await ada.ask("online_times", { name: "ada" });

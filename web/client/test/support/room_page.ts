@@ -23,6 +23,7 @@ function useAll() {
     pins: hooks.usePermissions(conversation)("pin"),
     members: hooks.useMembers(conversation),
     room: hooks.useRoom(conversation),
+    watch: hooks.useWatch(conversation),
     messages: hooks.useMessages(conversation).messages.filter(x => x.type === "message"),
     lines: hooks.useMessages(conversation).messages.map(hooks.useMessageText({ texts: { recalled: "Gone" } })),
     list: hooks.useConversations().conversations,

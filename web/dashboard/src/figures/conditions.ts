@@ -43,6 +43,12 @@ export const isZero = (metric: string): Condition =>
 export const above = (metric: string, limit: number): Condition =>
   ({ expr: `parley_${metric} > ${limit}`, holds: seen => gauge(seen, metric) > limit });
 
+/** The metric has a value for each of its labels, and their sum means nothing. */
+export const anyAbove = (metric: string, limit: number): Condition => ({
+  expr: `parley_${metric} > ${limit}`,
+  holds: ({ figures }) => labelled(figures[`parley_${metric}`]).some(([, value]) => value > limit),
+});
+
 /** The metric may be negative. */
 export const fartherThan = (metric: string, limit: number): Condition =>
   ({ expr: `abs(parley_${metric}) > ${limit}`, holds: seen => Math.abs(gauge(seen, metric)) > limit });

@@ -3,8 +3,8 @@
 
 import { duration, secondUs } from "../format.js";
 import {
-  above, comesWithin, diskFullWithin, either, fartherThan, grows, growsFaster, inFuture, isZero, overdue, rateAbove,
-  shareAbove, slowerThan, type Condition, type Counter, type Seen,
+  above, anyAbove, comesWithin, diskFullWithin, either, fartherThan, grows, growsFaster, inFuture, isZero, overdue,
+  rateAbove, shareAbove, slowerThan, type Condition, type Counter, type Seen,
 } from "./conditions.js";
 import { timeUntilFull, total } from "./samples.js";
 
@@ -102,6 +102,13 @@ export const rules: Record<string, Rule> = {
     advice: "Raise the limit of open files.",
     page: "options.md#open-files",
   },
+  ParleyJobStalled: {
+    when: anyAbove("jobs_stalled_seconds", 15 * 60), severity: "ticket",
+    summary: "a job of the kind {{ $labels.kind }} has made no progress for 15 minutes at {{ $labels.instance }}",
+    text: "a background job has made no progress for 15 minutes",
+    advice: "`parleyctl jobs` shows what the job waits for. It continues by itself once that is resolved.",
+    page: "monitoring.md#jobs",
+  },
   ParleyBackupOld: {
     when: either(overdue("backup_last_timestamp_seconds", "backup_every_seconds", 2), backupInFuture),
     for: "1h", severity: "ticket",
@@ -144,7 +151,8 @@ export const rules: Record<string, Rule> = {
     when: above("restore_unreviewed", 0), severity: "page",
     summary: "{{ $labels.instance }} was restored to an earlier moment, so revoked keys may work again",
     text: "the restore has undone later revocations and erasures",
-    advice: "`parleyctl backup review` lists the undone revocations. `--revoke` repeats them, and `--accept` does not.",
+    advice: "`parleyctl backup review` lists the undone revocations and erasures. "
+      + "`--revoke` repeats the revocations, `--repeat-erasures` repeats both, and `--accept` repeats neither.",
     page: "recovery.md#review-access",
   },
   ParleySettingsDiffer: {
@@ -178,6 +186,14 @@ export const rules: Record<string, Rule> = {
     advice: "Renew the certificate for clients, operators or nodes. "
       + "If its CA expires first, renew that: `openssl x509 -enddate` shows the end of each.",
     page: "cluster.md#keys-and-certificates",
+  },
+  ParleyKeyExpires: {
+    when: comesWithin("key_expires_timestamp_seconds", 14), for: "1h", severity: "ticket",
+    summary: "an {{ $labels.of }} key expires within two weeks, or has expired",
+    text: "a key expires within two weeks, or has expired",
+    advice: "`parleyctl key list` and `parleyctl operator list` show which key. "
+      + "Add a new one, deploy it, and remove the old one.",
+    page: "operators.md#keys",
   },
   ParleyWithoutLeader: {
     when: above("groups_without_leader", 0), for: "1m", severity: "page",

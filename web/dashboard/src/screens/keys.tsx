@@ -9,10 +9,13 @@ import { Heading, NextPage, Query, Section, Show, UserLink } from "../ui/parts.j
 import { Table } from "../ui/table.js";
 import { tenantColumn, tenantField } from "../ui/tenant.js";
 
-interface ApiKey { key: string; service: string; scopes: string; created: number; last_used: number; tenant?: string }
-interface Operator { name: string; role: string; created: number }
+interface Key { created: number; last_used: number; expires?: number }
+interface ApiKey extends Key { key: string; service: string; scopes: string; tenant?: string }
+interface Operator extends Key { name: string; role: string }
 
 const once = "The key is shown only this once.";
+const expiresField = { label: "Expires", hint: "A date in UTC, such as 2027-06-30. Empty: never", value: "" };
+const expiresColumn = { title: "Expires", cell: (x: Key) => moment(x.expires ?? 0) };
 const scopesIn = (text: string) => text.split(/[\s,]+/).filter(Boolean);
 
 export function Keys(route: Route) {
@@ -26,13 +29,14 @@ function ApiKeys({ query: { tenant, after } }: Route) {
     fields={{
       service: { label: "Service" },
       name: { label: "Name" },
-      scopes: { label: "Scopes", hint: "send rooms users act read import moderate webhooks configure" },
+      scopes: { label: "Scopes", hint: "send rooms users act read import moderate webhooks configure audit" },
       tenant: { label: "Tenant", hint: "Empty: the key is bound to none", value: tenant ?? "" },
+      expires: expiresField,
     }}
     words={x => ["key", "add", x.service, x.name, ...scopesIn(x.scopes).flatMap(scope => ["--scope", scope]),
-      x.tenant && "--tenant", x.tenant]}
+      x.tenant && "--tenant", x.tenant, x.expires && "--expires", x.expires]}
     run={x => call(url`POST users/@${x.service}/keys`,
-      { name: x.name, scopes: scopesIn(x.scopes), tenant: x.tenant || undefined })} />;
+      { name: x.name, scopes: scopesIn(x.scopes), tenant: x.tenant || undefined, expires: x.expires || undefined })} />;
   return (
     <Section title="API keys" tools={add}>
       <Query button="Show" fields={[tenantField]} />
@@ -44,6 +48,7 @@ function ApiKeys({ query: { tenant, after } }: Route) {
           { title: "Scopes", cell: x => x.scopes },
           { title: "Created", cell: x => moment(x.created) },
           { title: "Last used", cell: x => ago(x.last_used) },
+          expiresColumn,
           mayAct && { title: "Actions", cell: x => <Action label="Remove" phrase={x.key}
             text="Programs with this key are refused within five seconds."
             words={() => ["key", "remove", x.service, x.key]}
@@ -59,9 +64,13 @@ function Operators() {
   const found = useAnswer<{ operators: Operator[] }>("operators");
   const mayAct = useMayAct();
   const add = <Action label="Add an operator" text="The key opens every node." afterwards={once}
-    fields={{ name: { label: "Name" }, role: { label: "Role", hint: "viewer, moderator or admin" } }}
-    words={x => ["operator", "add", x.name, "--role", x.role]}
-    run={x => call("POST operators", { name: x.name, role: x.role })} />;
+    fields={{
+      name: { label: "Name" },
+      role: { label: "Role", hint: "viewer, moderator or admin" },
+      expires: expiresField,
+    }}
+    words={x => ["operator", "add", x.name, "--role", x.role, x.expires && "--expires", x.expires]}
+    run={x => call("POST operators", { name: x.name, role: x.role, expires: x.expires || undefined })} />;
   return (
     <Section title="Operators" tools={add}>
       <Show of={found}>{({ operators }) =>
@@ -69,6 +78,8 @@ function Operators() {
           { title: "Name", cell: x => x.name },
           { title: "Role", cell: x => x.role },
           { title: "Created", cell: x => moment(x.created) },
+          { title: "Last used", cell: x => moment(x.last_used).slice(0, 10) },
+          expiresColumn,
           mayAct && { title: "Actions", cell: x => <Action label="Remove" phrase={x.name}
             text="The key stops working, also in open dashboards." words={() => ["operator", "remove", x.name]}
             run={() => call(url`DELETE operators/${x.name}`)} /> },

@@ -13,6 +13,7 @@ interface Listed {
   display_name: string;
   service: boolean;
   closed: boolean;
+  deactivated?: boolean;
   created: number;
   last_seen: number;
   /** An older node has none. */
@@ -35,7 +36,8 @@ function AllUsers({ query: { containing, tenant, after } }: Route) {
         users.some(x => x.app_id) && { title: "App id", cell: x => <bdi>{x.app_id || "–"}</bdi> },
         { title: "Display name", cell: x => <bdi>{x.display_name}</bdi> },
         tenantColumn(users),
-        { title: "Kind", cell: x => x.closed ? "closed" : x.service ? "service" : "person" },
+        { title: "Kind", cell: x =>
+          x.closed ? "closed" : x.deactivated ? "deactivated" : x.service ? "service" : "person" },
         { title: "Created", cell: x => moment(x.created) },
         { title: "Last seen", cell: x => ago(x.last_seen) },
       ]} />

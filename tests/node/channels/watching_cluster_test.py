@@ -1,0 +1,78 @@
+#!/usr/bin/env python3
+"""A watcher at each of three nodes gets each message once, or a gap, also when the leader dies."""
+import unittest
+
+from app_backend import ClusterApp, unique
+from channel_backend import ALL_SCOPES, WRITER, Channels, Key, Watch, random_word
+from webhook_receiver import wait_for
+
+
+class ThreeNodes(Channels, ClusterApp):
+    def setUp(self):
+        self.node, self.key = self.nodes[0], Key(self.add_key("vendor", *ALL_SCOPES))
+        wait_for(lambda: self.ask(self.key, "PUT room-types/stream", {
+            "roles": [{"name": "audience", "can": list(WRITER)}], "watcher_role": "audience"
+        }).status == 204)
+        self.ada = self.user()
+        self.room = wait_for(lambda: self.ask(self.key, f"PUT rooms/key:{unique('launch')}", {
+            "title": "Launch", "type": "stream", "access": "open", "history": "shared",
+            "members": [self.ada.id]}).json.get("room"))
+
+    def watch_at(self, node, token):
+        """Retries while the node is not ready, or does not know the room's type yet."""
+        def attempt():
+            stream, said = self.log_in(token, "quiet_login")
+            if "session" in said and "watching" in stream.ask("watch", conversation=self.room):
+                return Watch(stream, self.room)
+            return None
+        self.node = node
+        return wait_for(attempt, backs_off=True)
+
+    def write(self, count, last):
+        """Returns the seqs. A retry does not store a message twice."""
+        return [self.does(self.ada.token, f"POST conversations/{self.room}/messages", {"text": x},
+                          Idempotency_Key=unique("message"))["seq"]
+                for x in [*map(str, range(count)), last]]
+
+    def test_watchers_at_all_nodes_get_every_message_and_are_counted(self):
+        token = self.viewer(self.room)
+        watches = [self.watch_at(node, x) for node in self.nodes
+                   for x in (self.user().token, token)]
+        seqs = self.write(20, "end")
+        for watch in watches:
+            self.assertEqual([x["seq"] for x in watch.until("end")], seqs)
+            self.assertEqual(watch.pushes("watch_gap"), [])
+        wait_for(lambda: self.does(self.key, f"GET rooms/{self.room}").get("viewers") == 6)
+
+    def test_watches_resume_after_the_leader_is_killed_and_a_ban_still_applies(self):
+        eve, mal, secret = self.user(), self.user(), random_word()
+        leader = self.leader_of(self.room)
+        others = [x for x in self.nodes if x is not leader]
+        self.watch_at(leader, self.user().token)
+        watches = [self.watch_at(x, self.user().token) for x in others]
+        banned = [self.watch_at(x, user.token) for x in others for user in (eve, mal)]
+        seqs = self.write(10, "before")
+        self.does(self.key, f"PUT rooms/{self.room}/bans/@{eve.name}", {})
+        self.kill(leader)
+        seqs += self.write(10, "after")
+        self.does(self.key, f"PUT rooms/{self.room}/bans/@{mal.name}", {})
+        seqs += self.write(0, secret)
+        for watch in watches:  # Nothing further is written, so a lost tail must show by itself.
+            watch.stream.frame(lambda _, x=watch: not x.missing(seqs))
+        for watch in banned:
+            self.assertEqual(watch.ended(), "banned")
+        seqs += self.write(3, "end")
+        for watch in watches:
+            watch.stream.frame(lambda _, x=watch: not x.missing(seqs))
+            arrived = [x["seq"] for x in watch.records()]
+            self.assertEqual(arrived, sorted(set(arrived)))
+            self.assertEqual(watch.pushes("watch_ended"), [])
+            self.assertEqual(arrived[-1], seqs[-1])
+        for watch in banned:
+            self.assertNotIn(secret, watch.all_received())
+        for watch in banned[::2]:
+            self.assertNotIn("after", [x.get("text") for x in watch.records()])
+
+
+if __name__ == "__main__":
+    unittest.main()
