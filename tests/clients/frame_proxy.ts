@@ -78,6 +78,8 @@ export class FrameProxy {
   readonly attempts: number[] = [];
   /** The method and path of each HTTP request. */
   readonly requests: string[] = [];
+  /** The next HTTP requests get these responses, as from a proxy whose node is away. */
+  readonly failures: [status: number, body: string][] = [];
   #countdown: { frames: number; action: () => void } | undefined;
   #heldUploads: (() => void)[] | undefined;
   readonly #links: Link[] = [];
@@ -231,6 +233,9 @@ export class FrameProxy {
     if (this.#heldUploads && path!.startsWith("/v1/files"))
       return void this.#heldUploads.push(() => this.#relay(incoming, response));
     this.requests.push(`${method} ${path}`);
+    const failure = this.failures.shift();
+    if (failure)
+      return void incoming.resume().once("end", () => response.writeHead(failure[0]).end(failure[1]));
     const outgoing = request({ host: "127.0.0.1", port: this.port, method, path, headers, agent: false },
       answer => pipeline(answer, response.writeHead(answer.statusCode!, answer.headers), ignore));
     response.once("close", () => outgoing.destroy());

@@ -13,6 +13,10 @@ export const features = {
   outbox: "one outbox for files, edits and read marks",
   windows: "has paginated views, with threads and receipts",
   life: "handles network changes and push tokens",
+  media: "renews links, and caches media",
+  filters: "filtered live lists with totals",
+  presence: "keeps presence current",
+  watch: "watches rooms, and searches members",
 };
 
 export type Feature = keyof typeof features;
@@ -41,8 +45,12 @@ export interface WindowRow extends Row {
   tally?: { counts: number[]; chosen?: number[]; ended?: boolean };
   /** The sender's display name, once the library has it. */
   name?: string;
+  /** The `avatar_url` of the sender, once the library has it. */
+  avatar?: string;
   /** The name of its first file. */
   file?: string;
+  /** The `url` of each file, each followed by that of its thumbnail if it has one. */
+  links?: string[];
   replies?: number;
   receipt?: "sent" | "delivered" | "read";
   /** The code with which the node has refused it. */
@@ -60,6 +68,8 @@ export interface Window {
   typing: string[];
   can?: readonly string[];
   sealed: boolean;
+  /** The node's last word on the watch of this room. */
+  watching?: { member: boolean };
 }
 
 export interface ListRow {
@@ -72,6 +82,35 @@ export interface ListRow {
   unread_from?: number;
   last_seq?: number;
   last?: Row;
+  /** The `picture_url` of a room, or the `avatar_url` of the other user. */
+  picture?: string;
+}
+
+export interface ListFilter {
+  which?: "shown" | "hidden";
+  tag?: string;
+  tags?: string[];
+  title?: string;
+  unread?: boolean;
+}
+
+export interface Totals {
+  total: number;
+  unread: number;
+  muted_unread: number;
+  mentions: number;
+  thread_mentions?: number;
+}
+
+/** A file or the sender's avatar of the message `seq` in an open view. Without `seq`, the picture of the list's row. */
+export interface MediaSource {
+  to: string;
+  thread?: number;
+  seq?: number;
+  /** The position among the message's files; by default 0. */
+  index?: number;
+  thumbnail?: boolean;
+  avatar?: boolean;
 }
 
 export interface Opening {
@@ -82,6 +121,7 @@ export interface Opening {
   /** The URL of a backend that issues short tokens. It replaces `jwt`. */
   tokens?: string;
   max_backlog?: number;
+  media_cache_bytes?: number;
 }
 
 export interface Draft {
@@ -102,7 +142,7 @@ export interface Commands {
   refused: [{ to: string }, { messages: { text?: string; code: string }[] }];
   discard: [{ to: string }, object];
   view: [{ to: string }, { messages: Row[] }];
-  list: [{ all?: boolean }, { conversations: ListRow[] }];
+  list: [{ all?: boolean; filter?: ListFilter }, { conversations: ListRow[]; totals?: Totals }];
   can: [{ to?: string }, { can?: readonly string[] }];
   grow: [{ to: string; reply_to?: number }, Place];
   piece: [{ text?: string }, object];
@@ -124,6 +164,11 @@ export interface Commands {
   network: [object, object];
   push_token: [{ app: string; token: string }, object];
   notification: [{ payload: object }, Partial<Place>];
+  media: [MediaSource, { base64?: string }];
+  presence: [{ names: string[] }, { states: Record<string, string> }];
+  watch: [{ to: string }, object];
+  unwatch: [{ to: string }, object];
+  find_members: [{ to: string; prefix: string }, { names: string[] }];
 }
 
 export interface Delivery extends Place {

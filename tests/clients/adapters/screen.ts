@@ -19,18 +19,21 @@ export class Screen {
   }
 
   state(): Window {
-    const { chat, conversation: { can, sealed }, pins } = this.#room;
+    const { chat, conversation: { can, sealed, watching }, pins } = this.#room;
     const messages = this.view.get().map(row => {
       const { key, seq, type, text, receipt, sender, waiting, reacted } = row;
       const { reactions, replies, file, attachments, edited, tally } = row as Said;
+      const files = file ? [file] : attachments ?? [];
       return {
+        links: files.flatMap(x => [x.url ?? [], x.thumbnail?.url ?? []].flat()),
+        avatar: chat.profiles.get(sender)?.avatar_url,
         key, seq, type, text, receipt, reactions, replies, sender, edited, reacted, tally,
         event_kind: (row as Happened).event_kind, name: stateOf(chat).people.nameOf(sender),
-        file: (file ?? attachments?.[0])?.name, refused: waiting?.refused?.code,
+        file: files[0]?.name, refused: waiting?.refused?.code,
       };
     });
     return {
-      messages, can, sealed, at_end: this.view.atEnd, typing: this.#activity.typing,
+      messages, can, sealed, watching, at_end: this.view.atEnd, typing: this.#activity.typing,
       pins: unexpired(chat, pins).map(pin => pin.text ?? ""),
     };
   }

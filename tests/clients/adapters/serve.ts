@@ -6,13 +6,13 @@ import { basename } from "node:path";
 import { createInterface } from "node:readline";
 
 import { grow, Growing } from "../../../web/client/src/growing.js";
-import type { Chat, Conversation, Options, ParleyError, View } from "../../../web/client/src/index.js";
+import type { Chat, Conversation, Options, ParleyError, Said, View } from "../../../web/client/src/index.js";
 import { stateOf } from "../../../web/client/src/internal.js";
 import { LiveList } from "../../../web/client/src/list.js";
 import { fileFrom, followAppState, followNetInfo, placeOf, setPushToken } from "../../../web/client/src/native.js";
 import type { JournalStore } from "../../../web/client/src/store.js";
 import { getOrAdd, ignore } from "../../../web/client/src/util/basics.js";
-import type { Commands, Feature, Line, Opening } from "../protocol.js";
+import type { Commands, Feature, Line, MediaSource, Opening } from "../protocol.js";
 import { Screen } from "./screen.js";
 
 export interface Platform {
@@ -56,9 +56,10 @@ function loginOf({ user, jwt, tokens }: Opening): Options["login"] {
 /** Returns the commands of an open chat, and the function that closes it. */
 async function open(platform: Platform, fields: Opening): Promise<[Handlers, () => Promise<void>]> {
   const store = await platform.openStore(fields.store);
-  const options = { user: fields.user, login: loginOf(fields), store, maxBacklog: fields.max_backlog };
-  const chat = platform.connect(fields.url, options);
-  const [app, views, list] = [new EventEmitter(), new Map<Conversation, View>(), new LiveList(chat)];
+  const { user, max_backlog: maxBacklog, media_cache_bytes: mediaCacheBytes } = fields;
+  const chat = platform.connect(fields.url, { user, login: loginOf(fields), store, maxBacklog, mediaCacheBytes });
+  const [app, views, lists] = [new EventEmitter(), new Map<Conversation, View>(), new Map<string, LiveList>()];
+  const presences = new Map<string, string>();
   const growing = new Growing(chat);
   const find = (to: string) => to.startsWith("@") ? chat.with(to) : chat.conversation(to);
   const rowsOf = (to: string) => getOrAdd(views, find(to), () => find(to).view()).get();
@@ -70,8 +71,14 @@ async function open(platform: Platform, fields: Opening): Promise<[Handlers, () 
     stored.catch(ignore);
     return chat.saved().then(() => say({ id, queued: true })).then(() => stored);
   };
+  const sourceOf = ({ to, thread, seq, index = 0, avatar }: MediaSource) => {
+    const { peer } = find(to);
+    if (!seq)
+      return peer ? chat.profiles.get(peer) : find(to);
+    const row = screens.get(screenKey(to, thread))?.view.get().find(x => x.seq === seq) as Said | undefined;
+    return row && (avatar ? chat.profiles.get(row.sender) : row.file ?? row.attachments?.[index]);
+  };
   let networks = 0;
-  let closeList: (() => void) | undefined;
   const stops = [
     chat.on("state", ({ name, code }) => say({ state: { name, code } })),
     chat.on("message", ({ conversation, seq, sender, text }) => say({ message: { conversation, seq, sender, text } })),
@@ -89,7 +96,7 @@ async function open(platform: Platform, fields: Opening): Promise<[Handlers, () 
       },
     }),
     () => growing.close(),
-    () => closeList?.(),
+    chat.on("presence", ({ name, state }) => presences.set(name, state)),
     () => screens.forEach(screen => screen.close()),
   ];
   const handlers: Handlers = {
@@ -123,16 +130,22 @@ async function open(platform: Platform, fields: Opening): Promise<[Handlers, () 
     refused: ({ to }) => ({ messages: find(to).refused.map(x => ({ text: x.fields.text, code: x.refused!.code })) }),
     discard: ({ to }) => find(to).refused.forEach(({ key }) => chat.drop(key)),
     view: ({ to }) => ({ messages: [...rowsOf(to)] }),
-    async list({ all }) {
-      closeList ??= list.subscribe(ignore);
+    async list({ all, filter = {} }) {
+      const list = getOrAdd(lists, JSON.stringify(filter), () => {
+        const created = new LiveList(chat, filter);
+        stops.push(created.subscribe(ignore));
+        return created;
+      });
       while (all && await list.more(256));
-      const { conversations } = list.get();
+      const { conversations, totals } = list.get();
       return {
+        totals,
         conversations: conversations.map(row => {
-          const { mentions, read, pinned, unread_from, last_seq } = row.info!;
+          const { mentions, read, pinned, unread_from, last_seq, picture_url } = row.info!;
           return {
             conversation: row.id, title: stateOf(chat).people.titleOf(row), unread: row.unread, last: row.latest,
             mentions, read, pinned, unread_from, last_seq,
+            picture: row.peer ? chat.profiles.get(row.peer)?.avatar_url : picture_url,
           };
         }),
       };
@@ -144,6 +157,22 @@ async function open(platform: Platform, fields: Opening): Promise<[Handlers, () 
         await chat.profile();
       return { can: (to ? find(to) : chat).can };
     },
+    async media(fields) {
+      const source = sourceOf(fields);
+      const blob = source && await chat.media(source, { thumbnail: fields.thumbnail });
+      return { base64: blob && Buffer.from(await blob.arrayBuffer()).toString("base64") };
+    },
+    presence({ names }) {
+      const added = names.filter(name => !presences.has(name));
+      added.forEach(name => presences.set(name, "offline"));
+      if (added[0])
+        chat.watch(added).catch(ignore);
+      return { states: Object.fromEntries(names.map(name => [name, presences.get(name)!])) };
+    },
+    watch: async ({ to }) => void await find(to).watch(),
+    unwatch: ({ to }) => find(to).unwatch(),
+    find_members: async ({ to, prefix }) =>
+      ({ names: (await find(to).findMembers(prefix)).map(x => chat.profiles.get(x.name)!.display_name).sort() }),
     grow: ({ to }) => grow(chat, find(to), piecesOf(on(app, "piece"))),
     piece: ({ text }) => void app.emit("piece", text),
     growing: ({ to }) => ({ texts: growing.get().filter(x => x.conversation === find(to).id).map(x => x.text) }),
@@ -165,8 +194,10 @@ export async function serve(platform: Platform): Promise<void> {
     else
       return command === "close" ? close?.() : handlers![command as keyof Handlers](fields, id);
   };
-  const features: Feature[] =
-    ["store", "views", "grow", "growing", "background", "surrogates", "can", "cache", "outbox", "windows", "life"];
+  const features: Feature[] = [
+    "store", "views", "grow", "growing", "background", "surrogates", "can", "cache", "outbox", "windows", "life",
+    "media", "filters", "presence", "watch",
+  ];
   say({ adapter: { name: platform.name, features } });
   for await (const line of createInterface(process.stdin)) {
     const { id, ...rest } = JSON.parse(line) as { id: number };

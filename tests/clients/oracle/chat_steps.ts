@@ -1,6 +1,7 @@
 // The steps in which users write and manage conversations, on the phone or over HTTP.
 
 import type { Call } from "../adapter.js";
+import { photoMessage, pictureOf } from "../pictures.js";
 import type { Commands, Draft } from "../protocol.js";
 import type { Step, Turn } from "./step.js";
 import type { ApiRecord } from "./world.js";
@@ -54,7 +55,7 @@ const pathOf = ({ conversation }: Turn, seq: number) => `conversations/${convers
 
 function onPhone<C extends "edit" | "recall" | "react" | "vote" | "read">(turn: Turn, command: C,
   fields: Omit<Commands[C][0], "to">): Promise<string> {
-  return outcomeOf(turn.phone.client.start(command, { ...fields, to: turn.conversation.id } as Commands[C][0]));
+  return outcomeOf(turn.phone.client.start(command, { ...fields, to: turn.conversation.id }));
 }
 
 function react(turn: Turn, seq: number, on: boolean): Promise<unknown> {
@@ -88,7 +89,15 @@ export const chatSteps: Record<string, Step> = {
   file: {
     weight: 10,
     run: turn => queueMessage(turn,
-      () => turn.phone.client.beginFile(turn.conversation.id, "a.txt", "bytes", turn.text)),
+      () => turn.phone.client.beginFile(turn.conversation.id, "a.txt", `bytes of ${turn.text}`, turn.text)),
+  },
+  photo: {
+    weight: 30,
+    async run(turn) {
+      const author = turn.conversation.peer ?? turn.world.eve;
+      const message = await photoMessage(author, turn.text);
+      return request(turn, "POST", `conversations/${turn.conversation.id}/messages`, message, author);
+    },
   },
   vote: { weight: 50, run: withMessage(vote, x => x.poll) },
   edit: {
@@ -132,10 +141,20 @@ export const chatSteps: Record<string, Step> = {
     run: turn => manageRoom({ ...turn, conversation: turn.world.conversations.find(x => x.label === "brief")! },
       "PATCH", "", { keep: turn.dice.pick([{ seconds: 86_400 }, { messages: 10 }]) }),
   },
-  leave: { weight: 12, run: turn => changeStay(turn, "block", () => manageRoom(turn, "DELETE", "/members/@ada")) },
+  leave: {
+    weight: 12,
+    run(turn) {
+      turn.phone.threads.delete(turn.conversation);
+      return changeStay(turn, "block", () => manageRoom(turn, "DELETE", "/members/@ada"));
+    },
+  },
   return: {
     weight: 50,
     run: turn => changeStay(turn, "unblock", () => manageRoom(turn, "POST", "/members", { members: ["ada"] })),
+  },
+  picture: {
+    weight: 10,
+    run: turn => manageRoom(turn, "PATCH", "", { picture: pictureOf(`picture ${turn.number}`).toString("base64") }),
   },
   title: { weight: 10, run: turn => manageRoom(turn, "PATCH", "", { title: `title ${turn.number}` }) },
 };

@@ -6,6 +6,7 @@ import { getOrAdd } from "../../../web/client/src/util/basics.js";
 import { timeout, until } from "../../../web/test/wait.js";
 import { compareFields, compareLists, compareTimelines, withExpirable } from "./differences.js";
 import { Phone } from "./phone.js";
+import { compareFiles, comparePictures, compareSenders, compareTotals } from "./screens.js";
 import type { Stage } from "./step.js";
 import type { ApiRecord, Conversation } from "./world.js";
 
@@ -15,6 +16,8 @@ const idleMs = 2000;
 const enough = 100;
 
 const seqOfLast = (count: number, timeline: ApiRecord[]) => timeline.slice(-count)[0]?.seq ?? Infinity;
+
+const isMessage = ({ type }: { type: string }) => type === "message";
 
 export class Check {
   /** The differences that all checks so far have found, each with the step after which it first appeared. */
@@ -62,6 +65,9 @@ export class Check {
     const { client, proxy } = phone;
     proxy.afterFrames(Infinity);
     proxy.delayed = 0;
+    if (phone.hasEndedTickets)
+      proxy.cut();
+    phone.hasEndedTickets = false;
     await phone.connect();
     await this.#agree("outbox", async () => compareFields("entries", await client.call("outbox", {}), { waiting: 0 }));
     for (const { id: to } of world.conversations) {
@@ -87,12 +93,24 @@ export class Check {
   }
 
   async #list({ client }: Phone): Promise<string[]> {
-    return compareLists(await client.list(), await this.stage.world.list(), this.stage.world);
+    const { world } = this.stage;
+    const [{ conversations, totals }, api] = [await client.call("list", {}), await world.listPage("which=shown")];
+    return [...compareLists(conversations, api.conversations, world),
+      ...client.has("filters") ? compareTotals("totals", totals, conversations, api) : []];
+  }
+
+  async #unreadList({ client }: Phone): Promise<string[]> {
+    const { conversations, totals } = await client.call("list", { filter: { unread: true } });
+    const api = await this.stage.world.listPage("which=shown&unread=true");
+    const current = (rows: { conversation: string; last_seq?: number }[]) =>
+      ({ rows: rows.filter(x => !x.last_seq).map(x => x.conversation) });
+    return [...compareFields("unread list", current(conversations), current(api.conversations)),
+      ...compareTotals("unread totals", totals, conversations, api)];
   }
 
   async #offline(): Promise<void> {
     const { world, phone, ledger } = this.stage;
-    const found = await phone.client.closeAndFind(...ledger.erased);
+    const found = await phone.client.closeAndFind(...ledger.erased, ...ledger.erasedUsers);
     this.#report("store", found.map(text => `its files have the erased ${text}`));
     phone.proxy.goDown();
     await phone.open();
@@ -112,7 +130,18 @@ export class Check {
           ...window.pins.length ? compareFields(label, window, { pins }) : []];
       });
       await phone.client.call("close_window", { to });
+      if (!mayLack && phone.threads.has(conversation))
+        await this.#offlineThread(conversation, phone.threads.get(conversation)!, row.first_seq);
     }
+  }
+
+  /** The API does not show to which thread a tombstone belongs, so only the messages count. */
+  async #offlineThread(conversation: Conversation, thread: number, from: number): Promise<void> {
+    const { world, phone: { client } } = this.stage;
+    const [to, replies] = [conversation.id, (await world.timeline(conversation, thread)).filter(isMessage)];
+    await this.#agree("offline", async () => compareTimelines(`${conversation.label} thread ${thread}`,
+      (await client.call("window", { to, thread, size: 200 })).messages.filter(isMessage), replies, from));
+    await client.call("close_window", { to, thread });
   }
 
   async #online(what: string, phone: Phone): Promise<void> {
@@ -125,8 +154,12 @@ export class Check {
       const root = (await world.timeline(conversation)).filter(x => x.replies && x.type === "message").at(-1);
       if (root)
         await this.#view(what, phone, conversation, root.seq);
+      if (root && !left.includes(conversation.id))
+        phone.threads.set(conversation, root.seq);
     }
-    await this.#agree(what, () => this.#list(phone));
+    await this.#agree(what, async () => [...await this.#list(phone),
+      ...await comparePictures(world, phone.client, await phone.client.list(), await world.list()),
+      ...phone.client.has("filters") ? await this.#unreadList(phone) : []]);
   }
 
   async #view(what: string, { client, views }: Phone, conversation: Conversation, thread?: number): Promise<void> {
@@ -137,8 +170,12 @@ export class Check {
     await this.#agree(what, async () => {
       const [timeline, pins] = [await world.timeline(conversation, thread), await world.pins(conversation)];
       const window = await client.call("window", { to, thread });
+      const shown = JSON.stringify(window);
       return [...compareTimelines(where, window.messages, timeline, seqOfLast(staysOpen ? 1 : enough, timeline)),
-        ...compareFields(where, window, thread ? {} : { pins })];
+        ...compareFields(where, window, thread ? {} : { pins }),
+        ...this.stage.ledger.erasedUsers.filter(x => shown.includes(x)).map(x => `${where} has the erased ${x}`),
+        ...await compareSenders(where, world, client, { to, thread }, window.messages),
+        ...await compareFiles(where, world, client, { to, thread }, window.messages, timeline)];
     });
     if (!staysOpen)
       await client.call("close_window", { to, thread });

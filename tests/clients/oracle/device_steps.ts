@@ -46,9 +46,19 @@ async function useAnotherAccount({ world, phone, ledger }: Turn): Promise<void> 
   };
   ledger.loggedOut();
   world.conversations.forEach(x => phone.uncached.add(x));
+  phone.threads.clear();
   await switchTo(world.zoe);
   assert.deepEqual(await client.list(), [], "zoe sees ada's list");
   await switchTo(world.ada);
+}
+
+/** Loads what the open views show. It does not wait, because the network may be gone. */
+async function loadMedia({ phone: { client, views } }: Turn): Promise<void> {
+  for (const { id: to } of client.has("media") ? views : [])
+    for (const { seq, links, avatar } of (await client.call("window", { to })).messages)
+      for (const part of [links?.[0] && {}, links?.[1] && { thumbnail: true }, avatar && { avatar: true }])
+        if (seq && part)
+          client.call("media", { to, seq, ...part }).catch(() => undefined);
 }
 
 export const deviceSteps: Record<string, Step> = {
@@ -61,6 +71,7 @@ export const deviceSteps: Record<string, Step> = {
       return client.call("window", { to: conversation.id, size: 10 }).then(() => "opened");
     },
   },
+  media: { weight: 25, run: loadMedia },
   list: { weight: 15, run: async ({ phone }) => void await phone.client.list() },
   offline: { weight: 25, run: ({ phone }) => phone.proxy.goDown() },
   online: { weight: 45, run: ({ phone }) => phone.connect() },
@@ -68,12 +79,6 @@ export const deviceSteps: Record<string, Step> = {
   tunnel: { weight: 10, run: turn => interruptCatchUp(turn, () => turn.phone.proxy.goDown()) },
   jitter: { weight: 10, run: ({ phone, dice }) => phone.proxy.delayed = dice.pick([0, 0, 0.3]) },
   kill: { weight: 12, run: ({ phone }) => phone.client.kill().then(() => phone.open()) },
-  /** Profiles are not pushed, so the phone needs a new connection. */
-  rename: {
-    weight: 10,
-    run: ({ world, phone, dice, number }) =>
-      world.rename(dice.pick([world.bob, world.eve]), `Name ${number}`).then(() => void phone.proxy.cut()),
-  },
   expiry: { weight: 10, run: approachExpiry },
   hour: { weight: 5, run: turn => skip(turn, tokenSeconds + 100) },
   week: {
@@ -83,6 +88,12 @@ export const deviceSteps: Record<string, Step> = {
       return skip(turn, 7 * 86_400);
     },
   },
-  "logout elsewhere": { weight: 5, run: ({ world }) => logOutElsewhere(world.ada) },
+  "logout elsewhere": {
+    weight: 5,
+    run({ world, phone }) {
+      phone.hasEndedTickets = phone.settings.shortTokens;
+      return logOutElsewhere(world.ada);
+    },
+  },
   "another account": { weight: 2, run: useAnotherAccount },
 };

@@ -8,11 +8,12 @@ import { chatSteps } from "./chat_steps.js";
 import { Check } from "./check.js";
 import { deviceSteps } from "./device_steps.js";
 import { Ledger } from "./ledger.js";
+import { peopleSteps } from "./people_steps.js";
 import { Phone } from "./phone.js";
 import type { Stage, Turn } from "./step.js";
 import { World } from "./world.js";
 
-const steps = { ...chatSteps, ...deviceSteps };
+const steps = { ...chatSteps, ...peopleSteps, ...deviceSteps };
 const weightedNames = Object.entries(steps).flatMap(([name, { weight }]) => Array<string>(weight).fill(name));
 const stepsBetweenChecks = 75;
 
@@ -58,7 +59,7 @@ export async function runHistory(adapters: Adapters, seed: number, count: number
     await live({ world, phone, ledger }, seed, count, note);
     passed = true;
     return `${phone.proxy.frames("< session").length} logins, ${ledger.stored} own messages, `
-      + `${ledger.erased.length} erased texts`;
+      + `${ledger.erased.length} erased texts, ${ledger.erasedUsers.length} erased users`;
   } finally {
     if (process.env.PARLEY_LOGS) {
       const frames = phone.proxy.log.map(({ time, link, kind, id, value }) =>

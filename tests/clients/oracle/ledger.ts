@@ -17,6 +17,8 @@ interface OwnMessage {
 }
 
 export class Ledger {
+  /** Their display names and avatars contain these names. */
+  readonly erasedUsers: string[] = [];
   /** The phone's messages by their texts, in the order of queuing. */
   readonly #own = new Map<string, OwnMessage>();
   /** The seq of the message that had each text, in the original or in an edit. */

@@ -22,6 +22,10 @@ export class Phone {
   readonly views = new Set<Conversation>();
   /** The conversations whose beginning the cache may lack, because the phone was logged out. */
   readonly uncached = new Set<Conversation>();
+  /** The root of a thread that the cache must have, because the last check has shown it. */
+  readonly threads = new Map<Conversation, number>();
+  /** A logout has ended the tickets of its short token. The node does not tell that to an open connection. */
+  hasEndedTickets = false;
   #user: User;
 
   private constructor(readonly client: Client, readonly settings: Settings, readonly backend: TokenBackend) {

@@ -21,6 +21,8 @@ export interface Conversation {
 export class World {
   readonly conversations: Conversation[] = [];
   readonly displayNames = new Map<string, string>();
+  /** The names of the users who can be erased. */
+  readonly guests: string[] = [];
   /** Gets each history of ada that `records` has read. */
   onRecords: ((conversation: Conversation, records: ApiRecord[]) => void) | undefined;
 
@@ -61,8 +63,18 @@ export class World {
   }
 
   async list(which: "shown" | "all" = "shown"): Promise<json.Conversation[]> {
-    const path = `conversations?which=${which}&previews=true`;
-    return (await this.ada.http<json.ConversationsPage>("GET", path)).conversations;
+    return (await this.listPage(`which=${which}`)).conversations;
+  }
+
+  listPage(query: string): Promise<json.ConversationsPage> {
+    return this.ada.http("GET", `conversations?${query}&previews=true`);
+  }
+
+  /** By name. Their links have tickets of ada. */
+  async profiles(names: string[]): Promise<Map<string, json.Profile>> {
+    const query = [...new Set(names)].filter(name => name !== "(deleted)").join();
+    const { people } = query ? await this.ada.http<json.PeoplePage>("GET", `people?names=${query}`) : { people: [] };
+    return new Map(people.map(x => [x.name, x]));
   }
 
   /** All records of the conversation, with revisions and thread-only replies. */

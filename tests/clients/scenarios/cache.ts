@@ -61,6 +61,23 @@ async function keepsWhatOvertakesPage({ ada, bob }: Stage, client: Client): Prom
   assert.deepEqual(await client.closeAndFind("needle"), []);
 }
 
+/** A new device shows a room. All its pages of pins are held, and `stale` has those so far. */
+async function phoneWithLatePins(stage: Stage) {
+  const { room, needle } = await roomWithPins(stage);
+  await write(stage.bob, room, ...numbered(1, 60)); // A new device has the pinned messages only as pins.
+  const phone = await stage.another();
+  const late: Frame[] = [];
+  phone.proxy.intercept("< history", page => {
+    const request = phone.proxy.frames("> history").find(x => x.link === page.link && x.id === page.id);
+    return !!request?.value.pinned && late.push(page) > 0;
+  });
+  await phone.open();
+  await phone.sees(room, x => textsOf(x).at(-1), "60");
+  await until(() => late[0]);
+  await comesToRest(phone);
+  return { room, needle, phone, stale: [...late] };
+}
+
 export const cache: Scenario[] = [{
   rule: "K1", claim: "a start on a dead network shows list, messages, pins, names, receipts and permissions",
   needs: "cache",
@@ -154,24 +171,34 @@ export const cache: Scenario[] = [{
 }, {
   rule: "K4", claim: "a late page of pins brings no recalled message into the cache", needs: "cache",
   async run(stage) {
-    const { room, needle } = await roomWithPins(stage);
-    await write(stage.bob, room, ...numbered(1, 60)); // A new device has the pinned messages only as pins.
-    const phone = await stage.another();
-    const late: Frame[] = [];
-    phone.proxy.intercept("< history", page => {
-      const request = phone.proxy.frames("> history").find(x => x.link === page.link && x.id === page.id);
-      return !!request?.value.pinned && late.push(page) > 0;
-    });
-    await phone.open();
-    await phone.sees(room, x => textsOf(x).at(-1), "60");
-    await until(() => late[0]);
-    await comesToRest(phone);
-    const stale = [...late];
+    const { room, needle, phone, stale } = await phoneWithLatePins(stage);
     await stage.bob.http("DELETE", needle);
-    await seesRecall(phone);
+    const { seq } = (await seesRecall(phone)).value;
+    // The recall is the device's first push. It waits for the gap before it (R2), and a ping overtakes that page.
+    await phone.proxy.seen("> ack", 1, x => x.value.cursors!.some(y => y.seq === seq));
     await comesToRest(phone);
     stale.forEach(page => page.pass()); // No later page corrects them.
     await comesToRest(phone);
+    await phone.reopenOffline();
+    await phone.sees(room, x => x.pins, ["stays"]);
+    assert.deepEqual(await phone.closeAndFind("stays", "needle"), ["stays"]);
+  },
+}, {
+  rule: "K4", claim: "a recall that waited behind a gap erases a late pin after a restart", needs: "cache",
+  only: ["JavaScript"],
+  async run(stage) {
+    const { room, needle, phone, stale } = await phoneWithLatePins(stage);
+    const gap = phone.proxy.hold("> history", x => !x.pinned);
+    await stage.bob.http("DELETE", needle);
+    await seesRecall(phone);
+    await gap.count(1);
+    stale.forEach(page => page.pass());
+    await comesToRest(phone);
+    await phone.reopenOffline();
+    assert.deepEqual(phone.proxy.frames("> ack"), []);
+    gap.drop();
+    await phone.goOnline(); // No page of pins arrives, so only the recall can erase the pin.
+    await phone.proxy.seen("> ack");
     await phone.reopenOffline();
     await phone.sees(room, x => x.pins, ["stays"]);
     assert.deepEqual(await phone.closeAndFind("stays", "needle"), ["stays"]);

@@ -7,7 +7,8 @@ import { write, type Scenario } from "../scenario.js";
 import { comesToRest } from "./cached.js";
 
 const newRequestFields = {
-  "> login": ["row_updates", "max_backlog"], "> conversations": ["previews", "current"], "> history": ["folded"],
+  "> login": ["row_updates", "max_backlog", "compact", "profiles"], "> read": ["compact"],
+  "> conversations": ["previews", "current", "compact"], "> history": ["folded"],
   "> send": ["unseen_from"], "> revise": ["unseen_from"],
 };
 
@@ -18,7 +19,8 @@ function remove(value: object, ...fields: string[]): void {
 /** Makes the node look like release 0.4.0, which lacks `exact_list` and rejects unknown fields. */
 function downgrade(proxy: FrameProxy): void {
   const rowFields = ["preview", "revised_seqs", "kept_from"];
-  proxy.rewrite("< welcome", welcome => welcome.features = welcome.features.filter(x => x !== "exact_list"));
+  proxy.rewrite("< welcome", welcome =>
+    welcome.features = welcome.features.filter(x => !["exact_list", "compact"].includes(x)));
   proxy.rewrite("< session", session => remove(session, "account_created", "device_created"));
   proxy.rewrite("< error", error => remove(error, "still_logged_in"));
   proxy.rewrite("< conversation", row => remove(row, ...rowFields));

@@ -181,7 +181,7 @@ export const restores: Scenario[] = [{
     await ada.gets("1", "2");
     proxy.rewrite("< welcome", value => {
       delete value.incarnation;
-      value.features = value.features.filter(x => x !== "exact_list");
+      value.features = value.features.filter(x => !["exact_list", "compact"].includes(x));
     });
     proxy.intercept("> login", ({ value }) => "incarnation" in value);
     await ada.goOffline();

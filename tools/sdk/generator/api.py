@@ -168,6 +168,7 @@ class DeviceApi(Api):
         for name in answers_to(list(offered)) - answers_to([*names, "hello", "login", "grow"]):
             del frame["properties"][name]
         schemas = {x: self._schemas[name_of(offered[x])] for x in names}
+        del schemas["read"]["properties"]["compact"]  # It changes the type of the answer.
         self.routes = []
         self.requests = [
             Request(name, Record(name_of(offered[name]), offered[name]["description"],

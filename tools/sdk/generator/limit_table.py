@@ -105,6 +105,8 @@ SECTIONS = {
               "the push of the next message.", "hole_timeout"),
         Limit("ack_pause", ms(100), ALL,
               "Acknowledgements that follow another wait this long at most."),
+        Limit("first_ack_pause", ms(20), JS,
+              "Any other waits this long for a read mark or a reply that it can leave with."),
         Limit("ack_messages", 32, ALL, "So many messages are acknowledged without that pause, "
               "to keep the node's window open."),
         Limit("last_ack_timeout", seconds(1), PY_KT,
@@ -119,6 +121,8 @@ SECTIONS = {
     "views and lists": [
         Limit("refresh_pause", ms(200), PY_KT,
               "A view or a list that stays behind asks the node no more often."),
+        Limit("profile_patience", ms(250), JS + KT,
+              "A new sender's profile is asked for if the node has not pushed it in this time."),
         Limit("list_page_rows", 40, JS),
         Limit("max_list_page_rows", OfNode("page_rows"), JS),
         Limit("totals_pause", ms(500), JS,

@@ -22,7 +22,7 @@ int main() {
 def paged_requests() -> list[str]:
     """Returns their names in JSON."""
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.run(["c++", "-std=c++20", "-I", ROOT, "-x", "c++", "-", "-o", f"{folder}/paged"],
+        subprocess.run(["c++", "-std=c++23", "-I", ROOT, "-x", "c++", "-", "-o", f"{folder}/paged"],
                        input=PROGRAM, text=True, check=True)
         names = subprocess.check_output([f"{folder}/paged"], text=True)
     return sorted(re.sub("(?=[A-Z])", "_", names).lower().split())

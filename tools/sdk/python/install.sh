@@ -5,6 +5,6 @@ cd "$(dirname "$0")/../../.."
 requirements=tools/sdk/python/requirements.txt
 venv=build/sdk/venv
 cmp -s $requirements $venv/.installed && exit 0
-/usr/bin/python3 -m venv --clear $venv
+tools/python -m venv --clear $venv
 $venv/bin/pip install --quiet --disable-pip-version-check --only-binary :all: -r $requirements
 cp $requirements $venv/.installed

@@ -6,11 +6,21 @@ import 'dart:io';
 
 import 'package:parley_chat/parley_chat.dart';
 
-const features = 'store views grow growing background stall surrogates can cache outbox windows life';
+const features =
+    'store views grow growing background stall surrogates can cache outbox windows life '
+    'media filters presence watch';
 
 const contentFields = ['text', 'thread', 'mentions', 'reply_to', 'poll'];
 
 void write(Json line) => print(jsonEncode(line));
+
+ListFilter filterOf(Json x) => ListFilter(
+  hidden: x['which'] == 'hidden',
+  tag: x['tag'] as String?,
+  tags: [...?(x['tags'] as List<Object?>?)?.cast()],
+  title: x['title'] as String? ?? '',
+  unread: x['unread'] == true,
+);
 
 Json describe(WindowState state) => {
   'messages': [
@@ -22,7 +32,13 @@ Json describe(WindowState state) => {
         'receipt': ?x.receipt?.name,
         'reacted': x.reacted,
         'refused': ?x.unsent?.refusal?.code,
-        if (x.message case ContentMessage(files: [final file, ...])) 'file': file.name,
+        'avatar': ?state.people[x.message.sender]?.avatarUrl,
+        if (x.message case ContentMessage(:final files) when files.isNotEmpty) ...{
+          'file': files.first.name,
+          'links': [
+            for (final file in files) ...[?file.url, ?file.thumbnail?.url],
+          ],
+        },
       },
   ],
   'at_end': state.isAtEnd,
@@ -30,6 +46,21 @@ Json describe(WindowState state) => {
   'typing': state.typing,
   'can': ?state.can,
   'sealed': state.isSealed,
+  'watching': ?state.watching,
+};
+
+Json describeList(ListState state) => {
+  'conversations': [
+    for (final x in state.conversations)
+      {...x.conversation.json, 'title': x.title, 'picture': ?(x.partner?.avatarUrl ?? x.conversation.pictureUrl)},
+  ],
+  'totals': {
+    'total': state.totals.total,
+    'unread': state.totals.unread,
+    'muted_unread': state.totals.mutedUnread,
+    'mentions': state.totals.mentions,
+    'thread_mentions': state.totals.threadMentions,
+  },
 };
 
 class Adapter {
@@ -47,6 +78,7 @@ class Adapter {
   final Chat chat;
   final windows = <(String, Object?), Window>{};
   final lives = <String, Future<Object>>{};
+  final watches = <String, RoomWatch>{};
   var pieces = StreamController<String>();
   Completer<void>? stall;
 
@@ -67,6 +99,30 @@ class Adapter {
     thread: x['thread'] as int?,
     at: x['at'] as int?,
   )..states.listen((x) => write({'window': describe(x)}));
+
+  Future<ListState> listOf(Json filter) async =>
+      await present(
+            'list ${jsonEncode(filter)}',
+            () => chat.liveList(filterOf(filter)).states.where((x) => !x.isLoading),
+          )
+          as ListState;
+
+  Future<Model?> sourceOf(String to, Json x) async {
+    if (x['seq'] == null) {
+      final row = (await listOf(
+        {},
+      )).conversations.where((y) => y.conversation.conversation == chat.idOf(to)).firstOrNull;
+      return row?.partner ?? row?.conversation;
+    }
+    final state = windows[(chat.idOf(to), x['thread'])]?.state;
+    final message = state?.rows
+        .map((y) => y.message)
+        .whereType<ContentMessage>()
+        .where((y) => y.seq == x['seq'])
+        .firstOrNull;
+    if (x['avatar'] == true) return state?.people[message?.sender];
+    return message?.files.elementAtOrNull(x['index'] as int? ?? 0);
+  }
 
   Future<Iterable<Unsent>> refusedIn(String to) async =>
       (await chat.unsent.first).where((x) => x.conversation == chat.idOf(to) && x.refusal != null);
@@ -110,11 +166,26 @@ class Adapter {
       case 'view':
         return present(key, () => chat.window(to).states.skipWhile((x) => x.isLoading).map(describe));
       case 'list':
-        final rows = await present(key, () => chat.conversations) as List<ListRow>;
+        return describeList(await listOf(x['filter'] as Json? ?? {}));
+      case 'media':
+        final source = await sourceOf(to, x);
+        final bytes = source == null ? null : await chat.media(source, thumbnail: x['thumbnail'] == true);
+        return {if (bytes != null) 'base64': base64Encode(bytes)};
+      case 'presence':
+        final names = (x['names'] as List<Object?>).cast<String>();
+        chat.watch(names);
+        final all = await present(key, () => chat.presence) as Map<String, Presence>;
         return {
-          'conversations': [
-            for (final x in rows) {...x.conversation.json, 'title': x.title},
-          ],
+          'states': {for (final name in names) name: all[name]?.state ?? PresenceState.offline},
+        };
+      case 'watch':
+        await (watches[to] ??= chat.watchRoom(to)).accepted;
+      case 'unwatch':
+        watches.remove(to)?.close();
+      case 'find_members':
+        final page = await chat.findMembers(to, x['prefix'] as String);
+        return {
+          'names': [...?page.people?.map((y) => y.displayName)]..sort(),
         };
       case 'can':
         return {'can': await present(key, () => chat.can(x['to'] as String?))};
@@ -127,7 +198,7 @@ class Adapter {
       case 'piece':
         x['text'] == null ? pieces.close().ignore() : pieces.add(x['text'] as String);
       case 'background':
-        chat.setAway(x['on'] == true);
+        chat.setBackground(x['on'] == true);
       case 'stall':
         stall?.complete();
         stall = x['on'] == true ? Completer() : null;
@@ -189,7 +260,10 @@ Future<void> main() async {
     Future<Credentials> login(String device) async =>
         x['tokens'] == null ? Credentials.jwt(x['jwt'] as String) : await fetchToken('${x['tokens']}/$device');
     final store = FileStore(Directory(x['store'] as String));
-    final options = ChatOptions(maxBacklog: x['max_backlog'] as int? ?? 0);
+    final options = ChatOptions(
+      maxBacklog: x['max_backlog'] as int? ?? 0,
+      mediaCacheBytes: x['media_cache_bytes'] as int? ?? const ChatOptions().mediaCacheBytes,
+    );
     adapter = Adapter(
       await Chat.connect(x['url'] as String, x['user'] as String, store, login: login, options: options),
     );

@@ -5,11 +5,13 @@ import 'dart:io';
 import 'chat_tests.dart';
 import 'node.dart';
 import 'outbox_tests.dart';
+import 'screen_tests.dart';
 import 'store_tests.dart';
+import 'vector_tests.dart';
 import 'window_tests.dart';
 
 Future<void> main(List<String> arguments) async {
-  final all = {...storeTests, ...chatTests, ...outboxTests, ...windowTests}
+  final all = {...storeTests, ...chatTests, ...outboxTests, ...windowTests, ...screenTests, ...vectorTests}
     ..removeWhere((claim, _) => !arguments.every(claim.contains));
   final node = await Node.start();
   var failed = 0;

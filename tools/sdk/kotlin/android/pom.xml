@@ -8,7 +8,7 @@
     <dependency>
       <groupId>org.robolectric</groupId>
       <artifactId>robolectric</artifactId>
-      <version>4.18</version>
+      <version>4.19</version>
     </dependency>
     <dependency>
       <groupId>junit</groupId>
@@ -18,7 +18,7 @@
     <dependency>
       <groupId>org.robolectric</groupId>
       <artifactId>android-all</artifactId>
-      <version>15-robolectric-13954326</version>
+      <version>17-robolectric-16653203</version>
     </dependency>
     <dependency>
       <groupId>org.robolectric</groupId>
@@ -28,7 +28,7 @@
     <dependency>
       <groupId>com.android.tools.build</groupId>
       <artifactId>builder</artifactId>
-      <version>8.13.0</version>
+      <version>9.5.3</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -41,7 +41,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
       </plugin>
     </plugins>
   </build>

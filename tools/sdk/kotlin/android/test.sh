@@ -23,8 +23,8 @@ done
 
 classes='classes:app/*:tools/*:android.jar'
 javac -proc:none -nowarn -cp "$classes" -d classes "$here/SqliteStoreTest.java"
-PATH=$programs:$PATH run_java -cp "$classes" -Drobolectric.conscryptMode=OFF \
-  -Drobolectric.offline=true -Drobolectric.dependency.dir=. \
+PATH=$programs:$PATH run_java -cp "$classes" --enable-native-access=ALL-UNNAMED \
+  -Drobolectric.conscryptMode=OFF -Drobolectric.offline=true -Drobolectric.dependency.dir=. \
   -Dreleased="$here/../src/test/resources/store-0.3.0" org.junit.runner.JUnitCore SqliteStoreTest
 
 jdk=$(dirname "$(dirname "$(realpath "$(command -v javac)")")")

@@ -58,6 +58,15 @@ def test_without_the_option_links_stay_with_a_warning(host: FileHost, tmp_path: 
     assert "warning" not in attempt("stream", export(tmp_path), "--history=shared").report
 
 
+def test_the_import_is_advised_to_take_only_a_folder_with_files(host: FileHost,
+                                                                tmp_path: Path) -> None:
+    for urls in ([], ["/missing"]):
+        assert "with --files" not in download(tmp_path, host, urls).report
+        assert (tmp_path / "files").is_dir()  # A script may pass it anyway.
+    for _ in ("downloaded", "already there"):
+        assert f"with --files {tmp_path}/files" in download(tmp_path, host, ["/good"]).report
+
+
 def test_only_named_hosts_get_requests(host: FileHost, other: FileHost, tmp_path: Path) -> None:
     (tmp_path / "private").write_text("needle")
     host.answers |= {"/away": redirect(f"{other.url}/good"), "/near": redirect("good"),

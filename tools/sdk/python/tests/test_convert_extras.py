@@ -133,7 +133,7 @@ def test_streams_members_keep_settings_and_data(node: Node, tmp_path: Path,
     assert [x.data for x in members if x.data] == [{"desk": 7}]
 
     file.write_text('{"user": "id:troll", "conversation": "key:team:a", "pinned": true}\n'
-                    + file.read_text())
+                    + file.read_text() + "\n")
     again = attempt(*apply)
     assert again.status == 3
     assert f"not applied: {file}, line 1: " in again.report

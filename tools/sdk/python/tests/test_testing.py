@@ -2,9 +2,9 @@
 
 import os
 import re
-import select
 import subprocess
 import sys
+import time
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
@@ -132,6 +132,14 @@ def test_it_runs_the_build_of_the_clone_that_it_was_installed_from(
             start_node(env={"PATH": str(tmp_path)})
 
 
+def is_running(pid: str) -> bool:
+    """Not every build of Python has os.pidfd_open."""
+    try:
+        return Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2][0] != "Z"
+    except (FileNotFoundError, ProcessLookupError):
+        return False
+
+
 def test_sigkill_leaves_no_process_and_no_data() -> None:
     source = ("from parley_chat.testing import start_node; node = start_node();"
               "print(node._server._process.pid, node.data_dir, flush=True); input()")
@@ -140,7 +148,9 @@ def test_sigkill_leaves_no_process_and_no_data() -> None:
         assert test.stdout
         pid, data_dir = test.stdout.readline().split()
         assert Path(data_dir).exists()
-        with open(os.pidfd_open(int(pid)), "rb", buffering=0) as node:
-            test.kill()
-            assert select.select([node], [], [], PATIENCE)[0]
+        test.kill()
+        deadline = time.monotonic() + PATIENCE
+        while is_running(pid):
+            assert time.monotonic() < deadline
+            time.sleep(0.01)
     assert not Path(data_dir).exists()

@@ -7,9 +7,12 @@ import 'generated/limits.dart';
 import 'generated/models.dart' hide ConversationList;
 import 'list_rows.dart';
 import 'live.dart';
+import 'messages.dart';
 import 'outbox.dart';
 import 'pager.dart';
 import 'people.dart';
+import 'profile_check.dart';
+import 'room_watches.dart';
 import 'rows.dart';
 import 'stored_messages.dart';
 import 'tasks.dart';
@@ -20,7 +23,7 @@ import 'tasks.dart';
 class Cache extends Live {
   Cache(super.session, this.rows, this._outbox, this._maxSize, {required this.preloads}) {
     rows.load(RowKeys.extent, Extent.new).forEach(_add);
-    rows.beforeCommit = _save;
+    rows.beforeCommit.add(_save);
     session.onLoggedOut = drop;
     _outbox.onUnchanged = (x) => _all[x.conversation]?.receiveUnchanged(x);
     _outbox.onVoted = (x, tally) => _all[x.conversation]?.receiveTally(x.vote!.seq, tally);
@@ -30,6 +33,7 @@ class Cache extends Live {
   final bool preloads;
   late final people = People(session, rows);
   late final list = ConversationList(session, rows, this);
+  late final watches = RoomWatches(session, this);
   var isStarted = false;
   final Outbox _outbox;
   final int _maxSize;
@@ -51,6 +55,9 @@ class Cache extends Live {
   bool get isStale => list.isCurrent && _waiting.isNotEmpty;
 
   CachedConversation of(String id) => _all[id] ?? _add(id, Extent());
+
+  /// Tells whether the user watches the room, or has watched it, without being a member.
+  bool isOnlyWatched(String id) => _all[id]?.isOnlyWatched == true;
 
   /// Returns the last seq of a conversation that the list or a window may have shown.
   int headOf(String id) => max(list[id]?.head ?? 0, _all[id]?.extent.head ?? 0);
@@ -74,6 +81,8 @@ class Cache extends Live {
     list.start();
     super.start();
     people.start();
+    watches.start();
+    ProfileCheck(session, rows, people).start();
     session.tasks
       ..spawn(_keepSaving)
       ..spawn(_keepExpiring);
@@ -83,7 +92,7 @@ class Cache extends Live {
   Future<void> refresh() async {
     int turnOf(CachedConversation x) => x.reader.failedAt > 0 ? x.reader.failedAt : -x.extent.active;
     final x = _waiting.reduce((a, b) => turnOf(a) <= turnOf(b) ? a : b);
-    if (x.extent.isLeft) return x.evict();
+    if (x.extent.isLeft || x.isOnlyWatched) return x.evict();
     bool isNew(CachedConversation y) => y.extent.head == 0 && y.extent.answered.isEmpty;
     final rank = _all.values.where((y) => y.extent.active > x.extent.active).length;
     if (isNew(x) && (_isCrowded || rank >= preloadedConversations)) {
@@ -105,19 +114,28 @@ class Cache extends Live {
       if (x.time < _loginTime) _backlogEndsAt = steadyTime() + gapTimeout;
       of(x.conversation).receive(x);
     }
-    if (frame.conversation case final x? when (x.next ?? 0) > 0) _find(x.conversation)?.receiveAnnouncement(x);
+    if (frame.conversation case final x? when (x.next ?? 0) > 0) {
+      // The skipped records may tell of an erasure.
+      if (x.skipped == true) people.doubt(x.conversation, _all[x.conversation]?.tail.records.values ?? [], []);
+      _find(x.conversation)?.receiveAnnouncement(x);
+    }
+    if (frame.people?.closed != null) {
+      list.doubt();
+      for (final x in _all.values.where((x) => x.pagers.isNotEmpty)) x.invalidate();
+    }
     if (frame.conversations case final page? when frame.id == null) {
       // Only the changes name a root whose reply has expired.
       if (page.conversations.any((x) => _all[x.conversation]?.hasReplies == true)) list.doubt();
     }
     if (frame.live case final x?) _all[x.conversation]?.receiveLive(x);
+    if (frame.liveCleared case final x?) _all[x.conversation]?.clearLive(x);
     if (frame.hidden case final x?) _all[x.conversation]?.hide(x.seqs);
     if (frame.sent case final x?) of(x.conversation).reach(x.seq);
     if (frame.change case final x?) _all[x.room]?.reach(x.seq);
   }
 
   void receiveAnswered(Entry entry, Sent sent) {
-    list.receiveAnswered(entry, sent);
+    if (!isOnlyWatched(sent.conversation)) list.receiveAnswered(entry, sent);
     of(sent.conversation).receiveAnswered(entry, sent.seq);
   }
 
@@ -127,14 +145,16 @@ class Cache extends Live {
     final pager = Pager(session, x, pageSize, thread)..jump(at);
     x.watch(pager, hasPins: list[id]?.partner == null);
     pager.fill();
+    if (x.extent.isLeft || x.isOnlyWatched) _markUnusedProfiles();
     if (session.online != null && !session.offers('changes')) x.invalidate();
     return pager;
   }
 
   /// Takes a row of the node, which replaces [known] in the list.
   void note(Conversation row, Conversation? known) {
+    if (row.lastSeq > 0 && known?.lastSeq == 0) _markUnusedProfiles();
     final x = _find(row.conversation);
-    if (x == null) return;
+    if (x == null || x.isOnlyWatched && row.lastSeq > 0) return;
     // An account may have been erased.
     if (row.revised == true) people.doubt(x.id, x.tail.records.values, [?known?.partner]);
     x.receiveRow(row, hasNewStay: known != null && row.firstSeq > max(known.firstSeq, row.keptFrom ?? 0));
@@ -151,13 +171,14 @@ class Cache extends Live {
       if (x.pagers.isEmpty) _all.remove(id);
     }
     for (final prefix in [RowKeys.extent, RowKeys.can, RowKeys.members]) rows.delete(prefix + id);
+    _markUnusedProfiles();
   }
 
   void drop() {
     list.clear();
     people.clear();
-    rows.clear(RowKeys.cache);
     _all.keys.toList().forEach(remove);
+    rows.clear(RowKeys.cache);
     session.changed.fire();
   }
 
@@ -206,5 +227,19 @@ class Cache extends Live {
           ..save();
     }
     _unsaved.clear();
+    if (rows.textOf(RowKeys.hasUnusedProfiles) != null) _forgetUnusedProfiles();
+  }
+
+  /// The node will report nothing about the users whom only a former conversation names.
+  void _markUnusedProfiles() => rows.put(RowKeys.hasUnusedProfiles, true);
+
+  void _forgetUnusedProfiles() {
+    if (_all.values.any((x) => x.pagers.isNotEmpty && (x.extent.isLeft || x.isOnlyWatched))) return;
+    rows.delete(RowKeys.hasUnusedProfiles);
+    people.keepOnly({
+      session.me.user,
+      for (final x in list.all.values) ...[?x.partner, ...?x.last?.userNames],
+      for (final x in _all.values.expand((x) => x.timelines).expand((x) => x.records.values)) ...x.userNames,
+    });
   }
 }

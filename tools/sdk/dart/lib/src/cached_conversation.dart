@@ -29,18 +29,26 @@ class CachedConversation {
   /// The messages of a live room, while a window shows it.
   final live = <Message>[];
 
+  /// The user is no member, and gets the records of a watch.
+  var isOnlyWatched = false;
+
   final Session _session;
   final StoredMessages _stored;
   final void Function(CachedConversation) _onChange;
   final _early = <int, Message>{}; // The pushes behind a gap.
+  final _streamed = <Message>[]; // The records of a watch, until history has been read up to its start.
 
   Timeline get tail => _stored.tail;
   Timeline get pins => _stored.pins;
+
+  /// By root: the last replies of the threads that windows have shown.
+  Map<int, Timeline> get threads => _stored.threads;
   bool get hasReplies => timelines.any((x) => x.records.values.any((y) => y.replyCount > 0));
 
   void watch(Pager pager, {required bool hasPins}) {
     pagers.add(pager);
     reader.isUnchecked = true;
+    _followThread(pager.thread);
     if (hasPins && (!extent.keepsPins || extent.isLeft)) extent.keepsPins = extent.needsPins = true;
     changed();
   }
@@ -66,7 +74,8 @@ class CachedConversation {
   }
 
   void receiveRow(Conversation row, {required bool hasNewStay}) {
-    final hasMoved = hasNewStay || extent.isLeft != (row.lastSeq > 0);
+    final hasMoved = hasNewStay || isOnlyWatched || extent.isLeft != (row.lastSeq > 0);
+    isOnlyWatched = false;
     extent
       ..isLeft = row.lastSeq > 0
       ..active = row.active;
@@ -93,6 +102,29 @@ class CachedConversation {
     skipTo(seq);
     advance();
   }
+
+  void receiveWatching(Watching watch) {
+    if (watch.member && !isOnlyWatched) return;
+    isOnlyWatched = !watch.member;
+    if (watch.member) extent.isLeft = false;
+    restartStream(watch.head);
+  }
+
+  /// The watch goes on behind [head]. The records before it may have changed any message.
+  void restartStream(int head) {
+    _streamed.clear();
+    reach(head);
+    invalidate();
+  }
+
+  /// The seqs of a watch have holes, which history would not fill.
+  void receiveWatched(List<Message> records) {
+    _streamed.addAll(records);
+    _streamed.length > maxWindowMessages ? restartStream(_streamed.last.seq) : advance();
+  }
+
+  void clearLive(LiveCleared x) =>
+      live.removeWhere((y) => y.senderId == x.userId && x.since <= y.time && y.time <= x.until);
 
   void receiveLive(Message record) {
     if (pagers.isEmpty) return;
@@ -159,6 +191,7 @@ class CachedConversation {
       ..doubtPins();
     final end = max(tail.head, extent.wanted);
     if (tail.from <= end) extent.doubted = end;
+    extent.doubtedThreads.addAll(threads.keys);
     for (final x in pagers) x.doubt();
     changed();
   }
@@ -189,10 +222,10 @@ class CachedConversation {
 
   // -- records -------------------------------------------------------------------------------------------------------
 
-  List<Timeline> get timelines => [tail, pins, for (final x in pagers) x.timeline];
+  List<Timeline> get timelines => [tail, pins, ...threads.values, for (final x in pagers) x.timeline];
 
   /// The timelines that get new messages.
-  List<Timeline> get _ends => [tail, ...pagers.where((x) => x.isAtEnd).map((x) => x.timeline)];
+  List<Timeline> get _ends => [tail, ...threads.values, ...pagers.where((x) => x.isAtEnd).map((x) => x.timeline)];
 
   void _everywhere(void Function(Timeline) change) {
     timelines.forEach(change);
@@ -202,6 +235,11 @@ class CachedConversation {
   void _fold(Message record) => _everywhere((x) => x.fold(record, _session.me.user));
 
   void advance() {
+    extent.head = tail.head;
+    if (_streamed.isNotEmpty && !reader.isBehind) {
+      appendAll(_streamed, _streamed.last.seq);
+      _streamed.clear();
+    }
     while (_early.containsKey(tail.head + 1)) _append(_early[tail.head + 1]!);
     _early.removeWhere((seq, _) => seq <= tail.head);
     extent.answered.removeWhere((x) => x.sent!.seq <= tail.head);
@@ -243,11 +281,31 @@ class CachedConversation {
     for (final x in pagers) x.skip();
   }
 
+  /// Takes a page of the timeline or of a thread, if it adjoins what is cached.
   void extend(Timeline older) {
-    if (!older.covers(tail.from - 1)) return;
-    older.records.values.where((x) => x.seq < tail.from).forEach(tail.put);
-    tail.from = older.from;
+    final cached = older.thread == null ? tail : threads[older.thread];
+    if (cached == null || !older.covers(cached.from - 1)) return;
+    older.records.values.where((x) => x.seq < cached.from).forEach(cached.put);
+    cached.from = older.from;
     changed();
+  }
+
+  void _followThread(int? root) {
+    if (root == null || threads.containsKey(root)) return;
+    threads[root] = Timeline(tail.head + 1, tail.head, root);
+    extent.doubtedThreads.add(root);
+  }
+
+  /// The oldest replies go first. A thread without replies stays only while a window shows it.
+  void _trimThreads() {
+    for (final x in threads.values) x.expire(_session.hasPassed);
+    final seqs = [for (final x in threads.values) ...x.records.keys]..sort();
+    if (seqs.length > maxCachedMessages) {
+      final first = seqs[seqs.length - maxCachedMessages];
+      for (final x in threads.values) x.keepLast(x.records.keys.where((seq) => seq >= first).length);
+    }
+    threads.removeWhere((root, x) => x.records.isEmpty && pagers.every((y) => y.thread != root));
+    extent.doubtedThreads.retainWhere(threads.containsKey);
   }
 
   void _empty() {
@@ -256,6 +314,8 @@ class CachedConversation {
     tail.from = tail.head + 1;
     extent.outdated.clear();
     extent.doubted = 0;
+    threads.clear();
+    for (final x in pagers) _followThread(x.thread);
   }
 
   /// Erases what has had its time, and lets the next commit call [save].
@@ -263,6 +323,7 @@ class CachedConversation {
     tail
       ..keepLast(maxCachedMessages)
       ..expire(_session.hasPassed);
+    _trimThreads();
     pins.records.removeWhere((_, x) => x is! ContentMessage || _session.hasPassed(x.expires));
     extent.answered.removeWhere((x) => _session.hasPassed(x.sent?.expires));
     extent.head = tail.head;
@@ -270,5 +331,5 @@ class CachedConversation {
     _onChange(this);
   }
 
-  void save() => _stored.save();
+  void save() => _stored.save(isOnlyWatched: isOnlyWatched);
 }

@@ -1,6 +1,7 @@
 import 'dart:async';
 import 'dart:io';
 import 'dart:math';
+import 'dart:typed_data';
 
 import 'cache.dart';
 import 'chat_options.dart';
@@ -14,15 +15,22 @@ import 'growing_writer.dart';
 import 'http.dart';
 import 'ids.dart';
 import 'inbox.dart';
+import 'links.dart';
+import 'list_filter.dart';
 import 'live.dart';
+import 'live_list.dart';
+import 'live_value.dart';
 import 'login.dart';
 import 'logout.dart';
+import 'media_cache.dart';
 import 'messages.dart';
 import 'model.dart';
 import 'outbox.dart';
 import 'permissions.dart';
+import 'presences.dart';
 import 'push_token.dart';
 import 'read_marks.dart';
+import 'room_watches.dart';
 import 'rows.dart';
 import 'sealed_conversations.dart';
 import 'session.dart';
@@ -42,7 +50,7 @@ final class Chat {
     _inbox = Inbox(_session, _rows);
     _uploads = Uploads(store.uploadFolder, _tasks);
     _outbox = Outbox(_session, _rows, _sealed, _uploads, (entry, sent) {
-      _inbox.fill(sent);
+      if (!_cache.isOnlyWatched(sent.conversation)) _inbox.fill(sent);
       if (_cache.isStarted) _cache.receiveAnswered(entry, sent);
     });
     _marks = ReadMarks(_session, _rows)..start();
@@ -54,6 +62,12 @@ final class Chat {
       _rows.clear(RowKeys.cache);
       _cache = Cache(_session, Rows(const NoStore(), {}, _tasks), _outbox, defaultCacheSize, preloads: false);
     }
+    final folder = store.uploadFolder;
+    _media = MediaCache(
+      folder == null ? null : Directory('${folder.path}/parley-media'),
+      _rows,
+      _session.options.mediaCacheBytes,
+    );
     _session.listeners.add((frame) {
       _frames.add(frame);
       if (_session.isReset(frame)) ++_resets;
@@ -74,14 +88,15 @@ final class Chat {
   }) async {
     final address = nodeAddress(url) ?? (throw ArgumentError.value(url, 'url', 'must be http://HOST or https://HOST'));
     RangeError.checkNotNegative(options.cacheSize, 'cacheSize');
+    RangeError.checkNotNegative(options.mediaCacheBytes, 'mediaCacheBytes');
     RangeError.checkValueInInterval(options.maxBacklog, 0, (1 << 31) - 1, 'maxBacklog');
     final tasks = Tasks();
     Rows? rows;
     try {
       rows = Rows(store, await store.open(), tasks);
-      final name = user.replaceFirst(RegExp('^@'), '').toLowerCase();
-      final chat = Chat._(Session(address, name, options, rows, tasks, login), rows, store);
+      final chat = Chat._(Session(address, userNameOf(user), options, rows, tasks, login), rows, store);
       await chat._uploads.keepOnly(chat._outbox.copies);
+      await chat._media.tidy();
       return chat;
     } catch (e) {
       final error = e is StoreException ? e : StoreException('the store cannot be opened: $e');
@@ -100,6 +115,8 @@ final class Chat {
   late final ReadMarks _marks;
   late final PushToken _pushToken;
   late final Cache _cache;
+  late final MediaCache _media;
+  late final _presences = Presences(_session)..start();
   late final _logout = Logout(_session, _rows);
   final _frames = StreamController<ServerFrame>.broadcast();
   final _typedAt = <String, int>{};
@@ -112,6 +129,9 @@ final class Chat {
   ChatState get state => _session.state.value;
   Stream<ChatState> get states => _session.state.stream;
 
+  /// The [state], with listeners.
+  late final LiveValue<ChatState> connection = LatestValue(_session.state);
+
   /// Rises from 0 when the node was restored from a backup, or is another deployment. Messages, seqs and links to
   /// files that the app has kept are void then.
   late final Stream<int> resets = _follow(() => Shown(_session, [], () => _resets));
@@ -123,6 +143,21 @@ final class Chat {
     final list = ShownList(_cache..start(), _marks.waiting);
     return Shown(_session, [], () => _cache.list.isKnown || _session.isUnreachable ? list.items() : null);
   });
+
+  /// Opens a list of the conversations that pass a filter, with their totals. Close it after use.
+  LiveList liveList([ListFilter filter = const ListFilter()]) {
+    final list = ShownList(_cache..start(), _marks.waiting);
+    return openList(
+      Shown(_session, [], () {
+        final rows = list.items(filter);
+        return ListState(
+          conversations: rows,
+          totals: totalsOf([for (final x in rows) x.conversation], _session.now()),
+          isLoading: !_cache.list.isKnown && !_session.isUnreachable,
+        );
+      }),
+    );
+  }
 
   /// Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use.
   Window window(String to, {int pageSize = 50, int? thread, int? at}) {
@@ -144,6 +179,40 @@ final class Chat {
     final reader = GrowingReader(_session, idOf(to));
     return Shown(_session, [reader], reader.items);
   });
+
+  /// Keeps the windows of a room current, also if the user is no member. Close the result after use.
+  RoomWatch watchRoom(String room) => (_cache..start()).watches.open(idOf(room));
+
+  /// Returns the members in whose names each word of [prefix] begins a word, with their profiles in `people`.
+  Future<MembersPage> findMembers(String room, String prefix, {int limit = 10}) async {
+    await awaitOnline();
+    if (!_session.offers('channels')) throw const RefusedException('unsupported', 'the node lacks channels');
+    return request(MembersRequest(room: idOf(room), prefix: prefix, limit: limit));
+  }
+
+  /// The presence of the users whom [watch] has named. A user who is missing is offline, or unknown so far.
+  late final Stream<Map<String, Presence>> presence = _follow(() => Shown(_session, [], () => _presences.all));
+
+  /// Follows the [presence] of up to 256 users, also after a reconnect.
+  void watch(Iterable<String> names) => _presences.watch({...names.map(userNameOf)});
+
+  void unwatch(Iterable<String> names) => _presences.unwatch({...names.map(userNameOf)});
+
+  /// Loads a [FileInfo], the avatar of a [Profile], or the picture of a [Conversation], a [Room] or an [Annotation].
+  ///
+  /// It returns null if the source has none. The result is cached, also for use without a connection. With
+  /// [thumbnail] it loads a file's thumbnail, or an image that has none.
+  Future<Uint8List?> media(Model source, {bool thumbnail = false}) async {
+    final link = mediaLink(source, thumbnail: thumbnail);
+    if (link == null) return null;
+    final key = mediaKey(link);
+    return _tasks(
+      () => _media.load(key, () {
+        final http = Http(_session);
+        return http.get(key.substring('/v1/'.length)).whenComplete(http.close);
+      }),
+    );
+  }
 
   /// Returns the bytes of one of a message's `files`, part by part.
   Stream<List<int>> download(ContentMessage message, {int index = 0}) async* {
@@ -260,8 +329,12 @@ final class Chat {
 
   Future<void> awaitOnline() => _tasks(_session.awaitOnline);
 
-  /// An app is away in the background. Coming back also tests the connection.
-  void setAway(bool away) => _session.setAway(away);
+  /// An app is away in the background, where the pauses between attempts to connect grow to minutes. Coming back
+  /// connects at once, or tests the connection.
+  void setBackground(bool on) => _session.setAway(on);
+
+  /// The earlier name of [setBackground].
+  void setAway(bool away) => setBackground(away);
 
   /// Connects without a pause, or tests the connection.
   void networkChanged() => _session.wake();

@@ -7,6 +7,7 @@ final class ChatOptions {
     this.label,
     this.kind,
     this.cacheSize = defaultCacheSize,
+    this.mediaCacheBytes = 100000000,
     this.maxBacklog = 0,
     this.createClient = HttpClient.new,
   });
@@ -19,6 +20,9 @@ final class ChatOptions {
 
   /// The greatest size of all cached messages, in characters of JSON. With 0 the store gets no cache.
   final int cacheSize;
+
+  /// The greatest size of all files that `Chat.media` keeps.
+  final int mediaCacheBytes;
 
   /// The device skips what it has missed of a conversation if that is more records than this. With 0 it skips nothing.
   ///

@@ -83,9 +83,10 @@ class ConversationList extends Live {
     if (frame.session != null || !session.isExact && _needsRowUpdate(frame)) doubt();
     if (frame.conversations case final page? when frame.id == null) _take(page);
     if (frame.conversation case final row? when frame.id != null) _takeSettings(row);
+    if (frame.counts case final x?) _takeCounts(x);
     if (frame.message case final x?) _advance(x.conversation, [x], x.seq);
     // The node does not push this device's own records.
-    if (frame.history case final x?) {
+    if (frame.history case final x? when !_cache.isOnlyWatched(x.conversation)) {
       if ((answered[x.conversation]?.sent?.seq ?? 0) < x.first) answered.remove(x.conversation); // It was deleted.
       _advance(x.conversation, x.messages, x.head);
     }
@@ -128,6 +129,7 @@ class ConversationList extends Live {
 
   Future<ConversationsPage?> _readPage(Json fields) async {
     final asked = {...fields, 'which': 'all', 'limit': page, if (session.isExact) 'previews': true};
+    if (session.offers('compact')) asked['compact'] = true;
     final answer = (await session.request('conversations', asked)).conversations;
     if (answer?.tooOld == true) _cache.drop();
     if (answer != null) _take(answer);
@@ -135,7 +137,8 @@ class ConversationList extends Live {
   }
 
   void _take(ConversationsPage page) {
-    page.removed?.forEach(_remove);
+    // A room that the user only watches has no row to lose, and its windows go on.
+    page.removed?.where((x) => _rows.containsKey(x) || !_cache.isOnlyWatched(x)).forEach(_remove);
     for (final row in page.conversations) {
       final known = _rows[row.conversation];
       if (known != null && row.head < known.head && row.lastSeq == 0) {
@@ -161,6 +164,17 @@ class ConversationList extends Live {
       for (final key in const ['pinned', 'hidden', 'muted_until', 'notify', 'unread_from']) key: row.json[key],
     };
     if (_rows[row.conversation] case final known?) _put(_cache.readUpTo(known, row.read).copy(settings));
+  }
+
+  /// The counts hold only for their head. A later own message has left nothing to count.
+  void _takeCounts(ReadCounts x) {
+    final known = _rows[x.conversation]?.copy({'unread_from': x.unreadFrom});
+    if (known == null) return doubt();
+    if (known.head == x.head) {
+      return _put(known.copy({'read': x.read, 'unread': x.unread ?? 0, 'mentions': x.mentions ?? 0}));
+    }
+    _put(_cache.readUpTo(known, x.read));
+    if (known.head < x.head || known.unread > 0) doubt();
   }
 
   /// Applies [records] of a conversation that is known to reach [head].

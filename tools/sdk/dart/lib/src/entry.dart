@@ -30,11 +30,20 @@ abstract interface class Queued<T> {
   Future<T> get done;
 }
 
+extension QueuedKey on Queued<Object?> {
+  /// The entry's key in the outbox, for `Chat.cancel`. A read mark has none.
+  int? get key => switch (this) {
+    Outcome(:final key) => key,
+    _ => null,
+  };
+}
+
 class Outcome<T> implements Queued<T> {
-  Outcome([this._onAwaited]) {
+  Outcome([this.key, this._onAwaited]) {
     result.future.ignore();
   }
 
+  final int? key;
   final result = Completer<T>();
   final void Function()? _onAwaited;
   var isAwaited = false;

@@ -5,6 +5,10 @@ import 'dart:typed_data';
 
 String hexOf(Iterable<int> bytes) => bytes.map((x) => x.toRadixString(16).padLeft(2, '0')).join();
 
+List<int> bytesOfHex(String hex) => [
+  for (var i = 0; i < hex.length; i += 2) int.parse(hex.substring(i, i + 2), radix: 16),
+];
+
 /// BLAKE2b begins with these words, and SHA-256 with their upper halves.
 const _iv = [
   0x6a09e667f3bcc908, 0xbb67ae8584caa73b, 0x3c6ef372fe94f82b, 0xa54ff53a5f1d36f1, //
@@ -44,25 +48,43 @@ final _roundConstants = Uint32List.fromList([
     if (Iterable<int>.generate(n).skip(2).every((x) => n % x != 0)) (pow(n, 1 / 3) * 0x100000000).floor(),
 ]);
 
-/// Returns the SHA-256 (FIPS 180-4) of a stream.
-Future<String> sha256Of(Stream<List<int>> source) async {
-  final state = Uint32List.fromList([for (final x in _iv) x >>> 32]);
-  var rest = Uint8List(0);
-  var size = 0;
+/// SHA-256 (FIPS 180-4).
+class _Sha256 {
+  final _state = Uint32List.fromList([for (final x in _iv) x >>> 32]);
+  var _rest = Uint8List(0);
+  var _size = 0;
+
   void add(List<int> bytes) {
     final all =
         (BytesBuilder()
-              ..add(rest)
+              ..add(_rest)
               ..add(bytes))
             .takeBytes();
-    _compress(state, ByteData.sublistView(all));
-    rest = all.sublist(all.length ~/ 64 * 64);
-    size += bytes.length;
+    _compress(_state, ByteData.sublistView(all));
+    _rest = all.sublist(all.length ~/ 64 * 64);
+    _size += bytes.length;
   }
 
-  await source.forEach(add);
-  add([0x80, ...Uint8List((55 - size) % 64), ...Uint8List.sublistView(ByteData(8)..setInt64(0, 8 * size))]);
-  return state.map((x) => x.toRadixString(16).padLeft(8, '0')).join();
+  List<int> end() {
+    add([0x80, ...Uint8List((55 - _size) % 64), ...Uint8List.sublistView(ByteData(8)..setInt64(0, 8 * _size))]);
+    return [
+      for (final word in _state)
+        for (final shift in const [24, 16, 8, 0]) word >> shift & 0xff,
+    ];
+  }
+}
+
+Future<String> sha256Of(Stream<List<int>> source) async {
+  final hash = _Sha256();
+  await source.forEach(hash.add);
+  return hexOf(hash.end());
+}
+
+/// HMAC-SHA-256 (RFC 2104), for a key of up to 64 bytes.
+List<int> hmacSha256(List<int> key, List<int> message) {
+  List<int> pass(int pad, List<int> bytes) =>
+      (_Sha256()..add([for (var i = 0; i < 64; ++i) (key.elementAtOrNull(i) ?? 0) ^ pad, ...bytes])).end();
+  return pass(0x5c, pass(0x36, message));
 }
 
 int _rotate32(int x, int by) => x >> by | x << 32 - by;

@@ -40,7 +40,8 @@ class HistoryReader {
   bool get _isDue => _mustAsk || isBehind && gapClosesAt <= steadyTime();
 
   /// It waits for the missing pushes, because they have each message as it was written.
-  bool get _mustRenew => !isBehind && (extent.doubted > 0 || extent.outdated.isNotEmpty);
+  bool get _mustRenew =>
+      !isBehind && (extent.doubted > 0 || extent.outdated.isNotEmpty || extent.doubtedThreads.isNotEmpty);
   bool get isStale => _isDue || extent.needsPins || _mustRenew;
 
   /// Applies a change to the pages that are on their way.
@@ -70,7 +71,7 @@ class HistoryReader {
     if (answer == null) return null;
     if (answer.hasMore && back) found.from = answer.records.first.seqBefore + 1;
     if (answer.hasMore && !back) found.head = answer.records.last.seq;
-    if (thread == null) _conversation.extend(found);
+    _conversation.extend(found);
     return found;
   }
 
@@ -85,6 +86,8 @@ class HistoryReader {
       await (_hasNoUse || gap > maxCachedMessages || extent.needsPage && gap <= 0 ? _readEnd() : _readOn());
     } else if (extent.needsPins) {
       await _readPins();
+    } else if (_mustRenew && extent.doubted == 0 && extent.outdated.isEmpty) {
+      await _readThread(extent.doubtedThreads.first);
     } else if (_mustRenew) {
       await (extent.doubted > 0 ? _readDoubted() : _readAgain(extent.outdated.first));
     }
@@ -153,6 +156,19 @@ class HistoryReader {
       extent.doubted = found.from - 1;
     }
     if (min(extent.doubted, tail.head) < tail.from) extent.doubted = 0;
+  }
+
+  Future<void> _readThread(int root) async {
+    final cached = _conversation.threads[root];
+    if (cached != null && cached.head > 0) {
+      final found = await read(1, cached.head, max(cachedPage, cached.records.length), back: true, thread: root);
+      if (found == null) return;
+      cached
+        ..from = found.from
+        ..records.removeWhere((seq, _) => seq < found.from)
+        ..renew(found);
+    }
+    if (_conversation.threads[root] == cached) extent.doubtedThreads.remove(root);
   }
 
   Future<void> _readAgain(int seq) async {

@@ -20,7 +20,7 @@ class Http {
   var isClosed = false;
 
   /// Uses the device's token, and renews it if the node refuses it.
-  Future<List<int>> call(String method, String path, {List<int> body = const [], String? range}) async {
+  Future<Uint8List> call(String method, String path, {List<int> body = const [], String? range}) async {
     final first = await _session.key();
     try {
       return await send(first, method, path, body: body, range: range);
@@ -30,7 +30,7 @@ class Http {
     }
   }
 
-  Future<List<int>> send(String key, String method, String path, {List<int> body = const [], String? range}) async {
+  Future<Uint8List> send(String key, String method, String path, {List<int> body = const [], String? range}) async {
     if (isClosed) throw const NetworkException('the call was ended');
     try {
       final request = await _client.openUrl(method, Uri.parse('${_session.address}/v1/$path')).timeout(_patience);
@@ -42,7 +42,9 @@ class Http {
       final response = await request.close().timeout(_patience + Duration(milliseconds: body.length ~/ 4));
       final bytes = BytesBuilder(copy: false);
       await response.timeout(_patience).forEach(bytes.add);
-      if (response.statusCode >= 300) throw _errorOf(response, bytes.takeBytes());
+      if (response.statusCode >= 300) {
+        throw errorOf(response.statusCode, bytes.takeBytes(), response.headers.value('Retry-After'));
+      }
       return bytes.takeBytes();
     } on Exception catch (e) {
       throw e is ParleyException ? e : NetworkException('${_session.address}: $e');
@@ -51,15 +53,25 @@ class Http {
 
   /// Reads [size] bytes in parts, and repeats a part that has failed.
   Stream<List<int>> download(String path, int size) async* {
-    for (var from = 0, failures = 0; from < size;) {
+    for (var from = 0; from < size; from += partBytes) {
       final end = min(size, from + partBytes);
+      yield await _retrying(() async {
+        final part = await call('GET', path, range: 'bytes=$from-${end - 1}');
+        return part.length == end - from
+            ? part
+            : throw NetworkException('a part has ${part.length} of ${end - from} bytes');
+      });
+    }
+  }
+
+  Future<Uint8List> get(String path) => _retrying(() => call('GET', path));
+
+  Future<Uint8List> _retrying(Future<Uint8List> Function() attempt) async {
+    for (var failures = 1; ; ++failures) {
       try {
-        final part = await _session.tasks(() => call('GET', path, range: 'bytes=$from-${end - 1}'));
-        if (part.length != end - from) throw NetworkException('a part has ${part.length} of ${end - from} bytes');
-        yield part;
-        (from, failures) = (end, 0);
+        return await _session.tasks(attempt);
       } on ParleyException catch (e) {
-        if (!e.isRetryable || ++failures == httpAttempts || e.retryAfterMs > longestWait) rethrow;
+        if (!e.isRetryable || failures == httpAttempts || e.retryAfterMs > longestWait) rethrow;
         await _session.tasks(() => _session.tasks.delay(e.retryAfterMs + backoff(failures)));
       }
     }
@@ -80,15 +92,15 @@ Object? parseAnswer(List<int> bytes) {
   }
 }
 
-ParleyException _errorOf(HttpClientResponse response, List<int> bytes) {
-  final pause = (int.tryParse(response.headers.value('Retry-After') ?? '') ?? 0) * 1000;
+ParleyException errorOf(int status, List<int> bytes, String? retryAfter) {
+  final pause = (int.tryParse(retryAfter ?? '') ?? 0) * 1000;
   if (parseAnswer(bytes) case final Json x && {'code': final String code, 'title': final String title}) {
     return RefusedException(code, title, isRetryable: x['retryable'] == true, retryAfterMs: pause);
   }
   return NetworkException(
-    'a proxy answers with HTTP ${response.statusCode}',
+    'a proxy answers with HTTP $status',
     code: 'bad_status',
-    isRetryable: const {429, 502, 503, 504}.contains(response.statusCode),
+    isRetryable: status == 408 || status == 429 || status >= 500,
     retryAfterMs: pause,
   );
 }

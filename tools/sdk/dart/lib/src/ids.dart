@@ -5,6 +5,9 @@ import 'hashes.dart';
 
 List<int> _hashOfUser(String name) => blake2b(utf8.encode('user:${name.toLowerCase()}'));
 
+/// Returns a name as nodes store it.
+String userNameOf(String name) => name.replaceFirst(RegExp('^@'), '').toLowerCase();
+
 String userIdOf(String name) => hexOf(_hashOfUser(name));
 
 /// [to] is the id of a conversation, or "@bob" for the user's chat with bob (docs/build/clients.md, "Ids").

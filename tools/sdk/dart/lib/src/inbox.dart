@@ -10,6 +10,9 @@ import 'rows.dart';
 import 'session.dart';
 import 'tasks.dart';
 
+/// So many reads in a row may leave a gap as it is. History can lag behind a push for a moment.
+const _maxStalls = 3;
+
 class _Position {
   _Position([Json x = const {}])
     : handled = x['handled'] as int? ?? 0,
@@ -34,6 +37,10 @@ class _Position {
 
   /// The time at which a gap is read from history.
   var readAt = 0;
+
+  /// The reads without progress since the last record or login.
+  var stalls = 0;
+  var failures = 0;
 
   /// Returns the end of the gap behind [handled], or [limit] if that is lower.
   int gapEnd(int limit) => min(limit, (buffer.firstKeyAfter(handled) ?? limit + 1) - 1);
@@ -74,11 +81,12 @@ class Inbox {
   Future<Message> peek() async {
     while (true) {
       if (_live.firstOrNull ?? _firstReady() case final message?) return message;
-      if (_due.isEmpty || _session.online == null) {
+      final gaps = _due.entries.where((x) => x.value.stalls < _maxStalls);
+      if (gaps.isEmpty || _session.online == null) {
         await _changed.next();
         continue;
       }
-      final gap = _due.entries.reduce((a, b) => b.value.readAt < a.value.readAt ? b : a);
+      final gap = gaps.reduce((a, b) => b.value.readAt < a.value.readAt ? b : a);
       final left = gap.value.readAt - steadyTime();
       await (left <= 0 ? _read(gap.key, gap.value) : _changed.next(left));
     }
@@ -117,10 +125,10 @@ class Inbox {
 
   /// Turns what was written while the device was logged out into gaps.
   Future<void> catchUp() async {
-    while (true) {
+    for (var failures = 0; ; failures = _session.me.isBehind ? failures + 1 : 0) {
       await _changed.until(() => _session.me.isBehind);
       await orNull(_reachAll(await _session.awaitOnline()));
-      if (_session.me.isBehind) await _session.tasks.delay(gapTimeout);
+      if (_session.me.isBehind) await _session.tasks.delay(gapTimeout + backoff(failures, inBackground: true));
     }
   }
 
@@ -172,9 +180,24 @@ class Inbox {
     if (frame.welcome != null) {
       _pushed.clear();
       _unacknowledged.clear();
+      for (final x in _due.values) x.stalls = 0;
     }
+    frame.conversations?.removed?.forEach(_remove);
     if (_session.isReset(frame)) _reset();
     _changed.fire();
+  }
+
+  /// The conversation was deleted. Its position stays in memory, because a direct chat may have gone on already.
+  void _remove(String id) {
+    if (_positions[id] case final x?) {
+      _buffered -= x.buffer.length;
+      x
+        ..buffer.clear()
+        ..head = x.handled
+        ..complete = 0;
+    }
+    _due.remove(id);
+    _rows.delete(RowKeys.cursor + id);
   }
 
   /// Forgets all seqs. Each conversation goes on behind the time of its last message.
@@ -185,7 +208,7 @@ class Inbox {
       ..forEach(_save);
   }
 
-  _Position _touch(String id) => _positions[id] = _positions.remove(id) ?? _Position();
+  _Position _touch(String id) => _positions[id] = (_positions.remove(id) ?? _Position())..stalls = 0;
 
   void _offer(String id, int seq) {
     final x = _touch(id);
@@ -253,14 +276,18 @@ class Inbox {
         'limit': _buffered < maxBuffered ? page : smallPage,
         if (isBeforeStart) 'since': max(_session.me.since, x.latest + 1),
       });
+      if (!_due.containsKey(id)) return; // It was removed meanwhile.
       if (found != null && _positions[id] == x) {
         for (final message in found.messages) _keep(x, message.seq, message);
         end = found.more && found.messages.isNotEmpty ? found.messages.last.seq : min(end, found.head);
       }
-      x.complete = end;
+      x
+        ..complete = end
+        ..failures = 0
+        ..stalls = end > x.handled ? 0 : x.stalls + 1;
       if (end <= x.handled) x.readAt = steadyTime() + gapTimeout; // The node's history does not reach so far yet.
     } on ParleyException catch (e) {
-      x.readAt = steadyTime() + max(e.retryAfterMs, refreshPause);
+      x.readAt = steadyTime() + max<int>(e.retryAfterMs, refreshPause) + backoff(x.failures++);
     }
   }
 }

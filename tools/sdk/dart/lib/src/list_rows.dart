@@ -36,6 +36,9 @@ extension Listing on Conversation {
   /// Only a message can be `last`. The node reports no erasure after the user has left, so such a row has none.
   Conversation showing(Message? x) => copy({'last': x is ContentMessage && lastSeq == 0 ? x.json : null});
 
+  /// Only a message of the timeline moves a row.
+  Conversation sortedAt(int time) => sortTime == null ? this : copy({'sort_time': max(sortTime!, time)});
+
   /// Applies an edit, a recall or the tombstone of `last`.
   Conversation revisedBy(Message record) => switch (record) {
     RevisionMessage(reaction: null) when record.target == last?.seq => showing(last?.revised(record)),
@@ -47,7 +50,7 @@ extension Listing on Conversation {
   Conversation followedBy(Message record, String user) {
     var row = copy({'head': record.seq, if (record.aside == null) 'active': record.time});
     if (record.apart == true || record is! ContentMessage && record is! RevisionMessage) return row;
-    if (record is ContentMessage) row = row.showing(record);
+    if (record is ContentMessage) row = row.showing(record).sortedAt(record.time);
     if (record.sender == user) {
       if (record is ContentMessage) row = row.copy({'hidden': false});
       return record.keepsUnread == true ? row : row.copy({'read': record.seq, 'unread': 0, 'mentions': 0});

@@ -42,6 +42,7 @@ class Logout {
   }
 
   Future<void> keepRevoking() async {
-    for (var failures = 0; !await revoke(); ++failures) await _session.tasks.delay(backoff(failures));
+    for (var failures = 0; !await revoke(); ++failures)
+      await _session.tasks.delay(backoff(failures, inBackground: _session.isAway));
   }
 }

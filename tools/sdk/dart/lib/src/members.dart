@@ -32,6 +32,7 @@ class Members extends Live {
   final String _id;
   final _doubt = Doubt();
   final _names = <String, String>{}; // By the users' ids.
+  final _cursors = <String, ({int delivered, int read})>{};
   final _typingUntil = <String, int>{};
 
   Marks get marks => Marks.of(_rows, _id);
@@ -69,6 +70,7 @@ class Members extends Live {
         _names[x.userId] = x.name;
         _raise(x.userId, x.delivered, x.read);
       }
+      if (found.next == null) _dropFormerMembers();
     }
     if (session.offers('additions') && (found == null || found.type != null)) {
       _change({
@@ -78,7 +80,20 @@ class Members extends Live {
   });
 
   void _raise(String user, int delivered, int read) {
-    if (user != session.me.id) _change({'delivered': max(marks.delivered, delivered), 'read': max(marks.read, read)});
+    if (user == session.me.id) return;
+    final known = _cursors[user] ?? (delivered: 0, read: 0);
+    _cursors[user] = (delivered: max(known.delivered, delivered), read: max(known.read, read));
+    _change({'delivered': max(marks.delivered, delivered), 'read': max(marks.read, read)});
+  }
+
+  /// Only current members count, as on a new device.
+  void _dropFormerMembers() {
+    _cursors.removeWhere((user, _) => !_names.containsKey(user));
+    final all = _cursors.values;
+    _change({
+      'delivered': all.map((x) => x.delivered).fold<int>(0, max),
+      'read': all.map((x) => x.read).fold<int>(0, max),
+    });
   }
 
   void _change(Json changes) => _rows.put(RowKeys.members + _id, patched(marks.json, changes));

@@ -81,11 +81,12 @@ class Outbox {
       'unseenFrom': unseenFrom,
       'copies': [for (final _ in files) copyPrefix + randomWord()],
     });
-    final outcome = _outcomes[key] = Outcome<T>(() => _tasks.spawn(() => discard(key)));
+    final outcome = _outcomes[key] = Outcome<T>(key, () => _tasks.spawn(() => discard(key)));
     _session.changed.fire();
     if (files.isNotEmpty) await _copy(entry, files);
     _dropSuperseded(entry);
     _save(entry);
+    _session.hurry();
     _pump();
     await _rows.commit();
     return outcome;

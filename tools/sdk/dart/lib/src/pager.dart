@@ -22,6 +22,7 @@ class Pager extends Live {
   var _wasAtEnd = true;
 
   Timeline get _tail => conversation.tail;
+  Timeline? get _cachedThread => conversation.threads[thread];
   HistoryReader get _reader => conversation.reader;
   bool get isAtEnd => timeline.head >= _tail.head;
   bool get _isShort => timeline.records.length < (thread == null ? 1 : _pageSize);
@@ -66,6 +67,7 @@ class Pager extends Live {
   void fill() {
     if (_anchor case final seq? when seq <= _tail.head) jump(seq);
     if (!_reader.isBehind) _anchor = null; // No message has that seq.
+    _take(_cachedThread);
     final range = (timeline.from, timeline.head);
     _take(_tail);
     // Folded history has no thread-only replies, so the cache may lack some.
@@ -103,7 +105,12 @@ class Pager extends Live {
 
   Future<void> _readAgain() async {
     final (before, doubted) = (timeline, _doubted);
-    final found = thread == null && _tail.covers(_doubted) ? _tail : await _readBack(_doubted);
+    final cached = thread == null
+        ? _tail
+        : conversation.extent.doubtedThreads.contains(thread)
+        ? null
+        : _cachedThread;
+    final found = cached != null && cached.covers(_doubted) ? cached : await _readBack(_doubted);
     if (found == null || timeline != before || _doubted != doubted) return;
     final first = _isShort ? timeline.from : timeline.records.firstKey()!;
     if (found.from <= first) timeline.from = (found.records.lastKeyBefore(first) ?? found.from - 1) + 1;

@@ -8,6 +8,8 @@ bool mayChangeMembers(ServerFrame frame, String? id) => switch (frame) {
   ServerFrame(:final can?) => can.conversation == null || can.conversation == id,
   ServerFrame(message: EventMessage(target: null, :final conversation)) => conversation == id,
   ServerFrame(conversation: Conversation(next: _?, :final conversation)) => conversation == id,
+  ServerFrame(:final watching?) => watching.conversation == id,
+  ServerFrame(:final watchEnded?) => watchEnded.conversation == id,
   ServerFrame(:final change?) => change.room == id,
   _ => frame.session != null || frame.conversations?.tooOld == true,
 };

@@ -42,7 +42,7 @@ class ReadMarks extends Live {
     final id = waiting.keys.first;
     final seq = waiting[id] = waiting.remove(id)!; // Its next turn is the last.
     try {
-      await session.request('read', {'conversation': id, 'seq': seq});
+      await session.request('read', {'conversation': id, 'seq': seq, if (session.offers('compact')) 'compact': true});
     } on RefusedException catch (e) {
       if (e.isRetryable) rethrow;
       _outcomes.remove(id)?.result.completeError(e);

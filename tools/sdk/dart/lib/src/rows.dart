@@ -20,9 +20,16 @@ abstract final class RowKeys {
   static const extent = 'cache/extent/';
   static const message = 'cache/message/';
   static const pin = 'cache/pin/';
+  static const reply = 'cache/reply/';
+  static const media = 'cache/media/';
+  static const profilesChecked = 'cache/profiles-checked';
+  static const hasUnusedProfiles = 'cache/has-unused-profiles';
   static const profile = 'cache/profile/';
   static const can = 'cache/can/';
   static const members = 'cache/members/';
+
+  /// A conversation's id and a slash follow each of these.
+  static const records = [message, pin, reply];
 }
 
 /// Collects changes of a store, and writes them in the order of the commits. A failed write is the last.
@@ -37,10 +44,10 @@ class Rows {
   var _staged = <String, String?>{};
   Future<void>? _writing;
   Future<void>? _next;
-  var _isClosed = false;
+  var isClosed = false;
 
-  /// Stages changes that must be written together with all others.
-  void Function() beforeCommit = () {};
+  /// They stage changes that must be written together with all others.
+  final beforeCommit = <void Function()>[];
 
   /// After a logout, a task that has not come to rest must add nothing.
   var onlyDeletes = false;
@@ -55,8 +62,12 @@ class Rows {
     for (final key in [...?_groups[prefix]?.keys]..sort()) key.substring(prefix.length): read(get<J>(key)!),
   };
 
+  Iterable<String> keysIn(String prefix) => _groups[prefix]?.keys ?? const [];
+
+  String? textOf(String key) => _groups[_groupOf(key)]?[key];
+
   J? get<J extends Object>(String key) {
-    final text = _groups[_groupOf(key)]?[key];
+    final text = textOf(key);
     try {
       return text == null ? null : jsonDecode(text) as J;
     } catch (_) {
@@ -80,14 +91,14 @@ class Rows {
 
   /// Returns when all changes so far are durable.
   Future<void> commit() async {
-    if (_isClosed) throw _tasks.error!;
-    beforeCommit();
+    if (isClosed) throw _tasks.error!;
+    for (final stage in beforeCommit) stage();
     if (hasChanges) _next ??= _flush();
     await (_next ?? _writing);
   }
 
   Future<void> close() async {
-    _isClosed = true;
+    isClosed = true;
     await orNull(_next ?? _writing);
     await _store.close();
   }
@@ -98,14 +109,13 @@ class Rows {
     final group = _groups[_groupOf(key)] ??= {};
     final before = group.remove(key);
     if (text != null) group[key] = text;
-    if (key.startsWith(RowKeys.message) || key.startsWith(RowKeys.pin))
-      cachedSize += (text ?? '').length - (before ?? '').length;
+    if (RowKeys.records.any(key.startsWith)) cachedSize += (text ?? '').length - (before ?? '').length;
     return before != text;
   }
 
   Future<void> _flush() async {
     await _writing;
-    beforeCommit();
+    for (final stage in beforeCommit) stage();
     _writing = _next;
     _next = null;
     final changes = _staged;

@@ -7,6 +7,7 @@ import 'exceptions.dart';
 import 'generated/models.dart';
 import 'ids.dart';
 import 'latest.dart';
+import 'links.dart';
 import 'login.dart';
 import 'model.dart';
 import 'rows.dart';
@@ -127,9 +128,12 @@ class Session {
   late final _woken = Wakeup(tasks);
   Connection? _connection;
   Credentials? _credentials; // Kept until a node has accepted them.
+  String? _ticketKey;
+  Tickets? _tickets;
   var _nodes = <String>[];
   var _untried = <String>[];
   var _failures = 0;
+  var _notBefore = 0;
   var _skipsBackoff = false;
   var _expectsLateLogin = true;
   var _isStillLoggedIn = false; // The last refusal was due to another device's logout.
@@ -141,6 +145,14 @@ class Session {
 
   /// Also asks the wall clock, because the steady one stops while the machine sleeps.
   bool hasPassed(int? time) => time != null && time <= max(now(), _wallTime() + me.clockOffset);
+
+  /// Returns a message, a row or a profile with links that work. Before the first login they stay as they are.
+  T withLinks<T extends Model>(T value, T Function(Json) read) {
+    final (key, until) = (_ticketKey, ticketEnd(max(now(), _wallTime() + me.clockOffset)));
+    if (key == null) return value;
+    if (_tickets?.until != until) _tickets = Tickets(me.user, me.devices.first, key, until);
+    return _tickets!.renew(value, read);
+  }
 
   bool offers(String feature) => features.contains(feature);
 
@@ -204,6 +216,13 @@ class Session {
     _connection?.doubt();
   }
 
+  /// The outbox has a new entry. In the background that ends the back-off, unless the node has set a delay.
+  void hurry() {
+    if (!isAway || steadyTime() < _notBefore) return;
+    _failures = 0;
+    _woken.fire();
+  }
+
   Future<void> keepOnline() async {
     while (true) {
       state.value = (phase: ChatPhase.connecting, error: null);
@@ -220,7 +239,8 @@ class Session {
           throw ClosedException(e.code, e.text);
         }
         state.value = (phase: ChatPhase.offline, error: e);
-        if (!_skipsBackoff) await _woken.next(e.retryAfterMs + backoff(_failures++));
+        _notBefore = steadyTime() + e.retryAfterMs;
+        if (!_skipsBackoff) await _woken.next(e.retryAfterMs + backoff(_failures++, inBackground: isAway));
         _skipsBackoff = false;
       }
     }
@@ -257,6 +277,7 @@ class Session {
       'label': options.label,
       given.kind: given.secret,
       if (isExact) 'row_updates': true,
+      if (offers('compact')) ...{'compact': true, 'profiles': true},
       if (maxBacklog > 0) 'max_backlog': maxBacklog,
       if (given.kind == 'token') 'resume': resume() else 'device': me.word,
     });
@@ -277,6 +298,7 @@ class Session {
       throw refusal;
     }
     if (frame.session case final session? when online == null) _accept(session);
+    if (frame.presenceForgotten != null && isAway) _tellPresence();
     for (final listener in [...listeners]) listener(frame);
     changed.fire();
     if (isReset(frame)) {
@@ -309,6 +331,8 @@ class Session {
         : session.deviceCreated == me.deviceCreated && (me.isLent || _credentials == null);
     me.isBehind |= me.since != 0 && !isSameDevice;
     me.deviceCreated = session.deviceCreated;
+    _ticketKey = session.ticketKey;
+    _tickets = null;
     if (me.since == 0) me.since = session.time;
     save();
     _credentials = null;

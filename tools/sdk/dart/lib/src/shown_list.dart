@@ -3,6 +3,7 @@ import 'dart:math';
 import 'cache.dart';
 import 'entry.dart';
 import 'generated/models.dart';
+import 'list_filter.dart';
 import 'list_rows.dart';
 import 'members.dart';
 import 'messages.dart';
@@ -19,8 +20,11 @@ final class ListRow extends Value {
   /// The profiles of the other user in a direct chat, and of those whom the last message names.
   final Map<String, Profile> people;
 
+  /// The other user of a direct chat, once the chat has the profile.
+  Profile? get partner => people[conversation.partner];
+
   /// The title of a room, or the display name of the other user.
-  String get title => people[conversation.partner]?.shownName ?? conversation.title;
+  String get title => partner?.shownName ?? conversation.title;
 
   @override
   List<Object?> get parts => [conversation, people];
@@ -33,16 +37,19 @@ class ShownList {
   final Cache _cache;
   final Map<String, int> _marks;
 
-  List<ListRow> items() {
+  List<ListRow> items([ListFilter filter = const ListFilter()]) {
     _cache.list.expire();
     final rows = {..._cache.list.all, for (final x in _cache.pending().entries) x.key: ?_foreseen(x.key, x.value)};
-    final ranked = [for (final x in rows.values.where((x) => !x.hidden)) (x, x.active + (x.pinned ? 1 << 60 : 0))];
-    ranked.sort((a, b) => b.$2 - a.$2);
-    return List.unmodifiable(ranked.map((x) => _named(x.$1, _marks[x.$1.conversation])));
+    return List.unmodifiable(inListOrder(rows.values.map(_marked).where(filter.passes)).map(_named));
   }
 
-  ListRow _named(Conversation row, int? mark) => ListRow(
-    mark == null ? row : _cache.readUpTo(row, mark).copy({'unread_from': null}),
+  Conversation _marked(Conversation row) => switch (_marks[row.conversation]) {
+    final mark? => _cache.readUpTo(row, mark).copy({'unread_from': null}),
+    null => row,
+  };
+
+  ListRow _named(Conversation row) => ListRow(
+    _cache.session.withLinks(row, Conversation.fromJson),
     _cache.people.show(row.conversation, [?row.last], [?row.partner]),
   );
 
@@ -55,7 +62,7 @@ class ShownList {
     if (index >= 0) {
       final draft = entries[index].draft(me);
       row = _cache.readUpTo(row, (entries[index].unseenFrom ?? 1) - 1);
-      row = row.copy({'last': draft.json, 'active': max(row.active, draft.time), 'hidden': false});
+      row = row.copy({'last': draft.json, 'active': max(row.active, draft.time), 'hidden': false}).sortedAt(draft.time);
     }
     for (final draft in entries.skip(index + 1).map((x) => x.draft(me)).whereType<RevisionMessage>()) {
       if (row!.last case final ContentMessage last) row = row.revisedBy(draft.after(last));

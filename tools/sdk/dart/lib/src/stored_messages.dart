@@ -21,6 +21,8 @@ class Extent {
       keepsPins = x['keepsPins'] == true,
       needsPins = x['needsPins'] == true,
       outdated = {...?(x['outdated'] as List<Object?>?)?.cast()},
+      threads = {for (final y in (x['threads'] as Json? ?? {}).entries) int.parse(y.key): y.value as int},
+      doubtedThreads = {...?(x['doubtedThreads'] as List<Object?>?)?.cast()},
       answered = [...?(x['answered'] as List<Object?>?)?.cast<Json>().map(Entry.new)],
       reacted = {...?(x['reacted'] as Json?)?.cast()};
 
@@ -48,6 +50,12 @@ class Extent {
   /// These messages must be read again.
   final Set<int> outdated;
 
+  /// By the root of each cached thread: the seq from which the cache has all its replies.
+  final Map<int, int> threads;
+
+  /// The replies of these threads must be read again.
+  final Set<int> doubtedThreads;
+
   /// The node has stored these own entries behind [head]. Windows show them until their records come.
   final List<Entry> answered;
 
@@ -67,6 +75,8 @@ class Extent {
     'needsPins': needsPins,
     'outdated': [...outdated],
     'answered': answered,
+    if (threads.isNotEmpty) 'threads': {for (final x in threads.entries) '${x.key}': x.value},
+    if (doubtedThreads.isNotEmpty) 'doubtedThreads': [...doubtedThreads],
   };
 }
 
@@ -78,15 +88,19 @@ class StoredMessages {
   final Extent extent;
   late final tail = _load(RowKeys.message, Timeline(extent.from, extent.head));
   late final pins = _load(RowKeys.pin, Timeline.unbounded());
+  late final threads = _loadThreads();
   final Rows _rows;
   var _saved = <String, Message>{};
 
-  void save() {
+  /// It stores nothing of a room that the user only watches.
+  void save({required bool isOnlyWatched}) {
     final next = {
       for (final x in tail.records.values) '${RowKeys.message}$id/${x.seq}': x,
       for (final x in pins.records.values) '${RowKeys.pin}$id/${x.seq}': x,
+      for (final MapEntry(key: root, value: thread) in threads.entries)
+        for (final x in thread.records.values) '${RowKeys.reply}$id/$root-${x.seq}': x,
     };
-    if (extent.isLeft) next.clear();
+    if (extent.isLeft || isOnlyWatched) next.clear();
     _saved.keys.where((x) => !next.containsKey(x)).forEach(_rows.delete);
     for (final MapEntry(:key, :value) in next.entries) {
       if (!identical(_saved[key], value)) _rows.put(key, value);
@@ -95,7 +109,22 @@ class StoredMessages {
     final times = [for (final x in next.values) ?x.expiry, for (final x in extent.answered) ?x.sent?.expires];
     extent.expires = times.isEmpty ? null : times.reduce(min);
     extent.from = extent.isLeft ? tail.head + 1 : tail.from;
-    _rows.put(RowKeys.extent + id, extent);
+    extent.threads
+      ..clear()
+      ..addAll({
+        if (!extent.isLeft)
+          for (final x in threads.entries) x.key: x.value.from,
+      });
+    isOnlyWatched ? _rows.delete(RowKeys.extent + id) : _rows.put(RowKeys.extent + id, extent);
+  }
+
+  Map<int, Timeline> _loadThreads() {
+    final all = extent.threads.map((root, from) => MapEntry(root, Timeline(from, extent.head, root)));
+    for (final MapEntry(:key, value: x) in _rows.load('${RowKeys.reply}$id/', Message.fromJson).entries) {
+      _saved['${RowKeys.reply}$id/$key'] = x;
+      all[int.parse(key.split('-').first)]?.records[x.seq] = x;
+    }
+    return all;
   }
 
   Timeline _load(String prefix, Timeline timeline) {

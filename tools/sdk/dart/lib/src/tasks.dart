@@ -10,8 +10,8 @@ final _random = Random();
 int steadyTime() => _clock.elapsedMilliseconds;
 
 /// Half of the pause is random, because thousands of clients lose their node at once.
-int backoff(int failures) {
-  final half = min(2500, 50 << min(failures, 6));
+int backoff(int failures, {bool inBackground = false}) {
+  final half = min(inBackground ? 150000 : 2500, 50 << min(failures, 12));
   return half + _random.nextInt(half);
 }
 

@@ -5,6 +5,7 @@ import 'cached_conversation.dart';
 import 'exceptions.dart';
 import 'generated/models.dart';
 import 'live.dart';
+import 'live_value.dart';
 import 'members.dart';
 import 'messages.dart';
 import 'pager.dart';
@@ -21,7 +22,7 @@ Window openWindow(Cache cache, SealedConversations sealed, Pager pager) => Windo
 ///
 /// The calls that page return when [state] has the page. Without a connection they return with what the cache has,
 /// and the rest follows later.
-final class Window {
+final class Window implements LiveValue<WindowState> {
   Window._(this._cache, this._sealed, this._pager) {
     _shown = Shown(_session, [_pager, _permissions, _members], _present);
   }
@@ -32,6 +33,7 @@ final class Window {
   late final _permissions = Permissions(_session, _cache.rows, _conversation.id);
   late final _members = Members(_session, _cache.rows, _conversation.id);
   late final Shown<WindowState> _shown;
+  late final _value = LatestValue(_shown);
 
   Session get _session => _cache.session;
   CachedConversation get _conversation => _pager.conversation;
@@ -41,6 +43,15 @@ final class Window {
 
   /// Begins with [state], and ends with the window or its chat.
   Stream<WindowState> get states => _shown.stream;
+
+  @override
+  WindowState get value => state;
+
+  @override
+  void addListener(void Function() listener) => _value.addListener(listener);
+
+  @override
+  void removeListener(void Function() listener) => _value.removeListener(listener);
 
   Future<void> older() => _move(_pager.older);
 
@@ -80,7 +91,7 @@ final class Window {
         for (final BareRow(:key, :message, :entry) in rows)
           WindowRow(
             key,
-            message,
+            _withLinks(message),
             unsent: entry?.sent == null ? entry?.unsent : null,
             progress: entry?.progress,
             name: people[message.sender]?.shownName,
@@ -91,11 +102,15 @@ final class Window {
       isAtStart: _pager.timeline.isAtStart,
       isAtEnd: _pager.isAtEnd,
       isLoading: _pager.isLoading && !_session.isUnreachable,
-      pins: List.unmodifiable(pins),
+      pins: List.unmodifiable(pins.map(_withLinks)),
       typing: List.unmodifiable(typing),
       people: people,
       can: _permissions.can,
       isSealed: _sealed.contains(_conversation.id),
+      watching: _cache.watches[_conversation.id]?.now,
+      watchError: _cache.watches[_conversation.id]?.error,
     );
   }
+
+  Message _withLinks(Message x) => _session.withLinks(x, Message.fromJson);
 }

@@ -1,4 +1,5 @@
 import 'entry.dart';
+import 'exceptions.dart';
 import 'generated/models.dart';
 import 'model.dart';
 
@@ -42,15 +43,17 @@ final class WindowRow extends Value {
 
 final class WindowState extends Value {
   const WindowState({
-    required this.rows,
-    required this.isAtStart,
-    required this.isAtEnd,
-    required this.isLoading,
-    required this.pins,
-    required this.typing,
-    required this.people,
-    required this.can,
-    required this.isSealed,
+    this.rows = const [],
+    this.isAtStart = true,
+    this.isAtEnd = true,
+    this.isLoading = false,
+    this.pins = const [],
+    this.typing = const [],
+    this.people = const {},
+    this.can,
+    this.isSealed = false,
+    this.watching,
+    this.watchError,
   });
 
   /// The rows, oldest first.
@@ -76,6 +79,24 @@ final class WindowState extends Value {
   /// The conversation is encrypted end to end, so this library can neither read nor write it.
   final bool isSealed;
 
+  /// The state of `Chat.watchRoom`, once the node has accepted it. It stays while there is no connection.
+  final Watching? watching;
+
+  /// The reason why the node has refused or ended that watch.
+  final RefusedException? watchError;
+
   @override
-  List<Object?> get parts => [rows, isAtStart, isAtEnd, isLoading, pins, typing, people, can, isSealed];
+  List<Object?> get parts => [
+    rows,
+    isAtStart,
+    isAtEnd,
+    isLoading,
+    pins,
+    typing,
+    people,
+    can,
+    isSealed,
+    watching,
+    watchError,
+  ];
 }

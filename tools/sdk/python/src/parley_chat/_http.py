@@ -69,7 +69,8 @@ def _content_of(response: httpx.Response) -> bytes:
     except ValidationError:  # A proxy has answered.
         raise NetworkError(
             "bad_status", f"{response.url.host} answers with HTTP {response.status_code}",
-            retryable=response.status_code in (429, 502, 503, 504), retry_after=seconds) from None
+            retryable=response.status_code in (408, 429) or response.is_server_error,
+            retry_after=seconds) from None
     raise RefusedError(problem.code, problem.title, retryable=bool(problem.retryable),
                        retry_after=seconds, stopped=bool(problem.stopped))
 

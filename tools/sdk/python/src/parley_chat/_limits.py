@@ -70,8 +70,11 @@ GROWING_ASK_AGAIN_AFTER = 1
 # These requests take a page's worth of credit for their answers.
 PAGED_REQUESTS = {
     "accounts",
+    "app_words",
     "ask_presence",
+    "audit_records",
     "blocks",
+    "browse_rooms",
     "cases",
     "chats",
     "contacts",

@@ -208,18 +208,22 @@ class Routes(Transport):
         *,
         display_name: str | None = None,
         avatar: str | None = None,
+        avatar_from_user: bool | None = None,
         locked: bool | None = None,
         confined: bool | None = None,
         directory: str | None = None,
         data: Mapping[str, Any] | None = None,
         locked_until: int | str | datetime | None = None,
         rights: str | None = None,
+        moderator: bool | None = None,
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
 
         :param display_name: The name that people see. It may be empty.
         :param avatar: The address of the user's picture. The form file:SHA256 names a file that
         the user has uploaded.
+        :param avatar_from_user: The user chose this avatar, so the profile does not get
+        `avatar_trusted`.
         :param locked: A locked user cannot log in. This field does not change a lock that an
         operator has set.
         :param confined: A confined user takes part in the conversations that a backend opens,
@@ -231,6 +235,8 @@ class Routes(Transport):
         scope `import`. It shortens no other lock, and only an operator lifts it.
         :param rights: The name of the user's profile of rights, or an empty text for the default
         one.
+        :param moderator: The user moderates all watchable rooms of their tenant, or without a
+        tenant those that have none.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -241,12 +247,14 @@ class Routes(Transport):
             body={
                 "display_name": display_name,
                 "avatar": avatar,
+                "avatar_from_user": avatar_from_user,
                 "locked": locked,
                 "confined": confined,
                 "directory": directory,
                 "data": data,
                 "locked_until": locked_until,
                 "rights": rights,
+                "moderator": moderator,
             },
         ))
         answer: models.User = parse(models.User, raw)
@@ -370,6 +378,31 @@ class Routes(Transport):
         answer: models.RoomsPage = parse(models.RoomsPage, raw)
         return answer
 
+    def browse_rooms(
+        self,
+        *,
+        directory: str | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.ActiveRooms:
+        """Lists the open rooms of a directory, with member counts.
+
+        :param directory: Only services name a directory; users browse the one in which they are
+        listed.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of rooms on the page, up to 256. The default is 50.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/directory/open-rooms",
+            query={
+                "directory": directory,
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.ActiveRooms = parse(models.ActiveRooms, raw)
+        return answer
+
     def get_presence(
         self,
         *,
@@ -473,6 +506,7 @@ class Routes(Transport):
         hide_text: bool | None = None,
         data_only: bool | None = None,
         words: models.PushWordsInput | None = None,
+        thread_mentions: bool | None = None,
     ) -> models.PushState:
         """Gives the node the push token of this device.
 
@@ -487,6 +521,8 @@ class Routes(Transport):
         if the push app allows that.
         :param data_only: FCM sends data messages to this Android device, and the app shows the
         notifications itself.
+        :param thread_mentions: The badge of this device also counts mentions in thread-only
+        replies.
         """
         raw = self._call(Call(
             "PUT", "/v1/me/push",
@@ -499,6 +535,7 @@ class Routes(Transport):
                 "hide_text": hide_text,
                 "data_only": data_only,
                 "words": words,
+                "thread_mentions": thread_mentions,
             },
         ))
         answer: models.PushState = parse(models.PushState, raw)
@@ -755,8 +792,8 @@ class Routes(Transport):
         :param unseen_from: The first seq that the author had not seen when writing. Messages
         from there on stay unread. Without it, writing marks the whole conversation as read. It
         needs the feature `exact_list`.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -808,11 +845,12 @@ class Routes(Transport):
         with_: list[str] | None = None,
         thread: int | None = None,
         folded: bool | None = None,
+        skip: models.SkippedEvents | None = None,
     ) -> models.MessagesPage:
         """Reads a range of messages, by default the last 50.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param before: The page has the last messages whose seq is lower than this.
         :param after: The page has the first messages whose seq is higher than this.
         :param since: The page has only messages from this time on.
@@ -828,6 +866,7 @@ class Routes(Transport):
         :param folded: The page has only the messages and events of the timeline, with the
         reader's own reactions. The records of edits, reactions and recalls are left out. It
         needs the feature `exact_list`.
+        :param skip: The events that a folded page leaves out.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages",
@@ -845,6 +884,7 @@ class Routes(Transport):
                 "with": with_,
                 "thread": thread,
                 "folded": folded,
+                "skip": skip,
             },
         ))
         answer: models.MessagesPage = parse(models.MessagesPage, raw)
@@ -973,8 +1013,8 @@ class Routes(Transport):
         :param unseen_from: The first seq that the author had not seen when writing. Messages
         from there on stay unread. Without it, writing marks the whole conversation as read. It
         needs the feature `exact_list`.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
@@ -1025,8 +1065,8 @@ class Routes(Transport):
     ) -> None:
         """Recalls a message for all, or with for=me hides it from you.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param unseen_from: For a recall: the first seq that the user had not seen. Messages from
         there on stay unread.
@@ -1055,8 +1095,8 @@ class Routes(Transport):
     ) -> models.VersionsPage:
         """Lists the original of a message and its edits.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -1079,8 +1119,8 @@ class Routes(Transport):
     ) -> models.ReadersPage:
         """Lists the members who have read a message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of readers on the page, up to 256.
@@ -1107,8 +1147,8 @@ class Routes(Transport):
     ) -> models.Delivery:
         """Tells whether a message has reached a user, and which rule holds it back.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
@@ -1134,8 +1174,8 @@ class Routes(Transport):
     ) -> None:
         """Reacts to a message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
         :param unseen_from: The first seq that the author had not seen when writing. Messages
@@ -1169,8 +1209,8 @@ class Routes(Transport):
     ) -> models.ReactionsPage:
         """Lists the users who have reacted to a message, with their reactions.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of users on the page, up to 256.
@@ -1200,8 +1240,8 @@ class Routes(Transport):
     ) -> None:
         """Takes a reaction back.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
         :param unseen_from: The first seq that the author had not seen when writing. Messages
@@ -1238,8 +1278,8 @@ class Routes(Transport):
         :param following: The user follows the thread, so `threads` lists it. Once this is set to
         false, no reply or mention makes the user follow the thread again.
         :param read: The user has read the replies up to this seq.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -1266,8 +1306,8 @@ class Routes(Transport):
     ) -> models.ThreadsPage:
         """Lists the threads that you follow, with their unread replies.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param limit: The greatest number of threads on the page, up to 50.
         :param unread: The page has only threads with unread replies.
@@ -1298,8 +1338,8 @@ class Routes(Transport):
     ) -> models.Sent:
         """Sends a text in UTF-8 that members read while its chunks arrive.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param reply_to: The seq of the message that this one answers.
         :param stoppable: Readers may stop the message. Only the value in the first piece counts.
         :param thread: The seq of the thread's root, if this message is a reply in a thread.
@@ -1334,8 +1374,8 @@ class Routes(Transport):
         """Stops a growing message whose writer allows that.
 
         :param counter: The counter of the growing message, as its pieces have it.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         self._call(Call(
             "POST", "/v1/conversations/{conversation}/growing/stop",
@@ -1363,6 +1403,8 @@ class Routes(Transport):
         title: str | None = None,
         current: bool | None = None,
         previews: bool | None = None,
+        compact: bool | None = None,
+        by_sort_time: bool | None = None,
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
@@ -1387,6 +1429,10 @@ class Routes(Transport):
         :param current: The list leaves out rooms that the user is no longer in. It needs the
         feature `exact_list`.
         :param previews: Each row includes its `preview`. It needs the feature `exact_list`.
+        :param compact: Each row includes its `preview`, and no `last`. It needs the feature
+        `compact`.
+        :param by_sort_time: Orders and pages the list by `sort_time`, and not by `active`. Over
+        HTTP this is the default.
         """
         raw = self._call(Call(
             "GET", "/v1/conversations",
@@ -1403,6 +1449,8 @@ class Routes(Transport):
                 "title": title,
                 "current": current,
                 "previews": previews,
+                "compact": compact,
+                "by_sort_time": by_sort_time,
             },
         ))
         answer: models.ConversationsPage = parse(models.ConversationsPage, raw)
@@ -1427,8 +1475,8 @@ class Routes(Transport):
         in it.
         :param unread_from: The conversation is marked as unread from this seq on, until the next
         `read`. With 0 the mark is removed. No other user sees the mark.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         raw = self._call(Call(
             "PATCH", "/v1/conversations/{conversation}",
@@ -1454,8 +1502,8 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -1481,8 +1529,8 @@ class Routes(Transport):
 
         :param seconds: The number of seconds from sending until a message disappears, from 10
         seconds to a year. With 0, messages stay.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         raw = self._call(Call(
             "PATCH", "/v1/conversations/{conversation}/disappearing",
@@ -1504,9 +1552,9 @@ class Routes(Transport):
     ) -> models.Conversation:
         """Marks all messages up to the given seq as read.
 
-        :param seq: The seq of the message, which is its number in the conversation.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param seq: The seq of the last message that the user has read.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         raw = self._call(Call(
             "PUT", "/v1/conversations/{conversation}/read",
@@ -1526,8 +1574,8 @@ class Routes(Transport):
     ) -> None:
         """Shows others that you are typing.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         self._call(Call(
             "POST", "/v1/conversations/{conversation}/typing",
@@ -1558,8 +1606,8 @@ class Routes(Transport):
         :param prefix: The last word of `text` also matches longer words that begin with it. The
         node must run with `--search-prefixes`.
         :param sender: Only messages of this user are found.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param with_: With `people` in this list, the page includes the profiles of the users
         whom it names. With `data`, the profiles include the users' data.
@@ -1652,8 +1700,8 @@ class Routes(Transport):
     ) -> bytes:
         """Downloads a file of a message, or a range of it.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param ticket: The ticket from the `url` of a file or from an `avatar_url`. It takes the
         place of a token.
@@ -1693,8 +1741,8 @@ class Routes(Transport):
     ) -> models.FileState:
         """Makes a file of a message yours, so that you may send it in other messages.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param index: The position of the file among the message's attachments. The first is 0.
         :param thumbnail: The request keeps the thumbnail of the file, and not the file itself.
@@ -1806,7 +1854,7 @@ class Routes(Transport):
     ) -> models.Room:
         """Shows a room.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms/{room}",
@@ -1870,7 +1918,7 @@ class Routes(Transport):
         it.
         :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
         picture.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "PATCH", "/v1/rooms/{room}",
@@ -1908,7 +1956,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Dissolves a room, so that members can only read it and leave it.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "DELETE", "/v1/rooms/{room}",
@@ -1954,7 +2002,7 @@ class Routes(Transport):
         :param sealed: The room is sealed from its first message. It cannot be live or have
         shared history.
         :param type: The name of the room's type. Only backends give one.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}",
@@ -1986,7 +2034,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Pins a message for all members.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -2006,7 +2054,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Unpins a message.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -2029,7 +2077,7 @@ class Routes(Transport):
     ) -> models.MessagesPage:
         """Reads the pinned messages that you may see.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param limit: The greatest number of messages on the page, up to 256. The default is 50.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param with_: With `people` in this list, the page includes the profiles of the users
@@ -2057,14 +2105,17 @@ class Routes(Transport):
         page: str | None = None,
         limit: int | None = None,
         with_: list[str] | None = None,
+        prefix: str | None = None,
     ) -> models.MembersPage:
         """Lists the members of a room, and shows its settings.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of users on the page, up to 256.
         :param with_: With `people` in this list, the page includes the profiles of the users
         whom it names. With `data`, it includes the app's data of memberships and profiles.
+        :param prefix: Lists only the members whose name or display name has words that begin
+        with these. The page includes their profiles.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms/{room}/members",
@@ -2076,6 +2127,7 @@ class Routes(Transport):
                 "page": page,
                 "limit": limit,
                 "with": with_,
+                "prefix": prefix,
             },
         ))
         answer: models.MembersPage = parse(models.MembersPage, raw)
@@ -2090,7 +2142,7 @@ class Routes(Transport):
         """Adds members.
 
         :param members: The names of the users to add or remove.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "POST", "/v1/rooms/{room}/members",
@@ -2123,7 +2175,7 @@ class Routes(Transport):
         :param muted_until: The time at which the mute ends. With 0 the mute is lifted.
         :param data: A merge patch (RFC 7396) for the data of the users' memberships, which has
         up to 512 bytes. This field needs an API key.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -2149,7 +2201,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Removes a member.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -2161,6 +2213,31 @@ class Routes(Transport):
         ))
         answer: models.Change | None = parse(models.Change | None, raw)
         return answer
+
+    def clear_live_messages(
+        self,
+        room: str,
+        member: str,
+        *,
+        time: int | str | datetime | None = None,
+    ) -> None:
+        """Takes one or all messages of a user off the screens of a live room.
+
+        :param room: The id of a room, or key: and the app's key.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param time: The `time` of one message. Without it, all messages of the authors are
+        cleared.
+        """
+        self._call(Call(
+            "DELETE", "/v1/rooms/{room}/live-messages/{member}",
+            path={
+                "room": room,
+                "member": member,
+            },
+            query={
+                "time": time,
+            },
+        ))
 
     def ban(
         self,
@@ -2177,7 +2254,7 @@ class Routes(Transport):
         :param reason: The reason for the ban. Admins and the banned users see it.
         :param wipe: The node recalls the users' messages of the last so many seconds, soon after
         it answers.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -2202,7 +2279,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Ends a ban.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -2222,7 +2299,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Admits a user who has asked to join.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -2242,7 +2319,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Refuses a user who has asked to join.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -2265,7 +2342,7 @@ class Routes(Transport):
     ) -> models.RoomLogPage:
         """Shows admins the room's log of invitations, bans and mutes, newest first.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param before: The page has only entries with a lower number than this. With 0 it begins
         at the newest entry.
         :param page: The `next` of the previous answer. It takes the place of `before`.
@@ -2299,7 +2376,7 @@ class Routes(Transport):
         :param uses: The number of times that a new link can be used. The default is 100.
         :param code: The code of a new link, which is 16 random bytes. If it is left out, the
         node chooses one.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "POST", "/v1/rooms/{room}/links",
@@ -2321,7 +2398,7 @@ class Routes(Transport):
     ) -> models.LinkList:
         """Lists your links into a room; admins get all of its links.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "GET", "/v1/rooms/{room}/links",
@@ -2344,7 +2421,7 @@ class Routes(Transport):
         :param code: The secret code of the link.
         :param look: The request only shows the room to which the link leads, and does not join
         it. The answer is `invitation`.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "POST", "/v1/rooms/{room}/enter",
@@ -2366,7 +2443,7 @@ class Routes(Transport):
     ) -> None:
         """Revokes a link.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         self._call(Call(
             "DELETE", "/v1/rooms/{room}/links/{link}",
@@ -2382,7 +2459,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Joins a room, or asks an admin for admission and answers 202.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}/members/me",
@@ -2399,7 +2476,7 @@ class Routes(Transport):
     ) -> models.Change | None:
         """Leaves a room.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "DELETE", "/v1/rooms/{room}/members/me",
@@ -2434,6 +2511,89 @@ class Routes(Transport):
         answer: models.Session = parse(models.Session, raw)
         return answer
 
+    def upsert_room(
+        self,
+        room: str,
+        *,
+        members: list[str] | None = None,
+        type: str | None = None,
+        title: str | None = None,
+        directory: str | None = None,
+        history: models.HistoryAccess | None = None,
+        announcement: str | None = None,
+        quiet: bool | None = None,
+        keep: models.RetentionInput | None = None,
+        inviters: models.Role | None = None,
+        slow: int | None = None,
+        newcomers: int | None = None,
+        members_mention_all: bool | None = None,
+        data: Mapping[str, Any] | None = None,
+        tags: list[str] | None = None,
+        sealable: bool | None = None,
+        picture: str | None = None,
+        access: models.Access | None = None,
+        live: bool | None = None,
+        sealed: bool | None = None,
+    ) -> models.Room:
+        """Creates the managed room with the app's key, or updates the given settings.
+
+        :param members: The names of the users to add. The creator is a member too, unless the
+        room is managed.
+        :param type: The name of the room's type. Only backends give one.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param announcement: A text that all members see. An empty text removes the announcement.
+        :param quiet: In a quiet room only admins may write.
+        :param keep: The room's retention. The operator's retention applies too, and may delete
+        messages sooner.
+        :param inviters: The lowest role that may invite.
+        :param slow: The number of seconds that a member must wait between two messages.
+        :param newcomers: The number of seconds that a new member must wait before writing.
+        :param members_mention_all: Every member may send with `mention_all`, and not only
+        admins.
+        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
+        This field needs an API key.
+        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
+        each. This field needs an API key.
+        :param sealable: Any member may seal the managed room. This field needs an API key.
+        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
+        picture.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
+        :param sealed: The room is sealed from its first message. It cannot be live or have
+        shared history.
+        :param room: The id of a room, or key: and the app's key.
+        """
+        raw = self._call(Call(
+            "PUT", "/v1/rooms/{room}/settings",
+            path={
+                "room": room,
+            },
+            body={
+                "members": members,
+                "type": type,
+                "title": title,
+                "directory": directory,
+                "history": history,
+                "announcement": announcement,
+                "quiet": quiet,
+                "keep": keep,
+                "inviters": inviters,
+                "slow": slow,
+                "newcomers": newcomers,
+                "members_mention_all": members_mention_all,
+                "data": data,
+                "tags": tags,
+                "sealable": sealable,
+                "picture": picture,
+                "access": access,
+                "live": live,
+                "sealed": sealed,
+            },
+        ))
+        answer: models.Room = parse(models.Room, raw)
+        return answer
+
     def issue_token(
         self,
         name: str,
@@ -2456,6 +2616,27 @@ class Routes(Transport):
             body={
                 "seconds": seconds,
                 "device": device,
+            },
+        ))
+        answer: models.ShortToken = parse(models.ShortToken, raw)
+        return answer
+
+    def issue_viewer_token(
+        self,
+        *,
+        rooms: list[str],
+        seconds: int | None = None,
+    ) -> models.ShortToken:
+        """Issues a read-only token for anonymous viewers of watchable rooms.
+
+        :param rooms: The rooms that its holders may watch, at most 16.
+        :param seconds: How long the token is valid, at most a day. The default is an hour.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/viewer-tokens",
+            body={
+                "rooms": rooms,
+                "seconds": seconds,
             },
         ))
         answer: models.ShortToken = parse(models.ShortToken, raw)
@@ -2554,8 +2735,8 @@ class Routes(Transport):
     ) -> models.Exported:
         """Shows the settings and the current and past members of a conversation.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param timers: The `timers` of an earlier answer. It asks for a page of scheduled
         messages and reminders in place of members.
@@ -2712,6 +2893,40 @@ class Routes(Transport):
         answer: bytes = raw
         return answer
 
+    def deactivate_user(
+        self,
+        name: str,
+    ) -> models.User:
+        """Keeps a user out, stops their notifications, and frees their seat in the tenant.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/users/{name}/deactivate",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.User = parse(models.User, raw)
+        return answer
+
+    def reactivate_user(
+        self,
+        name: str,
+    ) -> models.User:
+        """Lets a deactivated user in again, if the tenant has a free seat.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/users/{name}/reactivate",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.User = parse(models.User, raw)
+        return answer
+
     def erase_user(
         self,
         name: str,
@@ -2744,6 +2959,23 @@ class Routes(Transport):
             },
         ))
         answer: models.Erasure = parse(models.Erasure, raw)
+        return answer
+
+    def get_user_deletion(
+        self,
+        name: str,
+    ) -> models.Deletion:
+        """Tells how far the deletion of an account has come.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/users/{name}/deletion",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
         return answer
 
     def broadcast(
@@ -2848,8 +3080,8 @@ class Routes(Transport):
 
         :param data: A JSON object. Without it the annotation is removed.
         :param picture: A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param annotation: The name of the annotation.
         """
@@ -2874,8 +3106,8 @@ class Routes(Transport):
     ) -> None:
         """Removes an annotation, or the link preview of your message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param annotation: The name of the annotation.
         """
@@ -2899,8 +3131,8 @@ class Routes(Transport):
 
         :param options: The positions of all options that the user chooses, from 0 on. They
         replace the user's earlier vote, so an empty list takes that back.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -2926,8 +3158,8 @@ class Routes(Transport):
     ) -> models.ReactionsPage:
         """Lists who has voted for what in a poll.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of users on the page, up to 256.
@@ -2953,8 +3185,8 @@ class Routes(Transport):
     ) -> models.Tally:
         """Ends a poll.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -2978,8 +3210,8 @@ class Routes(Transport):
 
         :param kind: The app's word for the signal, with the characters of an annotation's name.
         :param data: A JSON object of up to 1 KiB.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         self._call(Call(
             "POST", "/v1/conversations/{conversation}/signals",
@@ -3037,8 +3269,8 @@ class Routes(Transport):
         of up to 256 bytes.
         :param also_in_room: The reply also stands in the timeline of a room whose type keeps
         threads apart.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -3101,8 +3333,8 @@ class Routes(Transport):
     ) -> models.Scheduled:
         """Cancels a scheduled message, or dismisses one that was refused.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param scheduled: The id of the scheduled message.
         """
         raw = self._call(Call(
@@ -3126,8 +3358,8 @@ class Routes(Transport):
 
         :param seconds: The number of seconds after the time of the message. 0 cancels the
         reminder.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         self._call(Call(
@@ -3148,8 +3380,8 @@ class Routes(Transport):
     ) -> None:
         """Cancels the reminder of a message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         self._call(Call(
@@ -3172,8 +3404,8 @@ class Routes(Transport):
     ) -> models.Found:
         """Lists the messages with pictures or files, newest first.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param sender: Only messages of this user are found.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param with_: With `people`, the page has the profiles of the users that it names.
@@ -3294,11 +3526,11 @@ class Routes(Transport):
         suspended: bool | None = None,
         delete_after_days: int | None = None,
     ) -> models.Tenant:
-        """Creates, suspends or resumes a tenant, or schedules its deletion.
+        """Creates, suspends or resumes a tenant.
 
         :param suspended: The tenant's users and bound keys are disconnected, and cannot log in.
-        :param delete_after_days: Suspends the tenant, and deletes it so many days from now. A
-        request without it cancels that.
+        :param delete_after_days: Schedules the deletion of an existing tenant, as
+        `schedule_tenant_deletion` does. A request without it cancels that.
         :param tenant: The name of the tenant.
         """
         raw = self._call(Call(
@@ -3421,6 +3653,100 @@ class Routes(Transport):
         answer: models.TenantsPage = parse(models.TenantsPage, raw)
         return answer
 
+    def schedule_tenant_deletion(
+        self,
+        tenant: str,
+        *,
+        after_days: int,
+    ) -> models.Deletion:
+        """Suspends a tenant, and deletes it after some days; a repeat keeps the date.
+
+        :param after_days: The deletion begins so many days from now. Another number than before
+        sets a new date.
+        :param tenant: The name of the tenant.
+        """
+        raw = self._call(Call(
+            "PUT", "/v1/tenants/{tenant}/deletion",
+            path={
+                "tenant": tenant,
+            },
+            body={
+                "after_days": after_days,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    def cancel_tenant_deletion(
+        self,
+        tenant: str,
+    ) -> models.Tenant:
+        """Cancels the scheduled deletion of a tenant.
+
+        :param tenant: The name of the tenant.
+        """
+        raw = self._call(Call(
+            "DELETE", "/v1/tenants/{tenant}/deletion",
+            path={
+                "tenant": tenant,
+            },
+        ))
+        answer: models.Tenant = parse(models.Tenant, raw)
+        return answer
+
+    def get_tenant_deletion(
+        self,
+        tenant: str,
+    ) -> models.Deletion:
+        """Tells when the deletion or erasure of a tenant begins, or how far it has come.
+
+        :param tenant: The name of the tenant.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/tenants/{tenant}/deletion",
+            path={
+                "tenant": tenant,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    def list_audit_records(
+        self,
+        *,
+        tenant: str | None = None,
+        user: str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.AuditPage:
+        """Lists the changes of access, keys, settings and tenants, and the exports and
+        deletions.
+
+        :param tenant: Only the records of this tenant, which may have been deleted. By default
+        it is the tenant of the request, and without one the answer has all records.
+        :param user: Only the records whose target is this user, who may have been deleted.
+        :param since: Only records from this time on.
+        :param until: Only records before this time.
+        :param page: The `next` of the previous answer, or the `id` of a record. The page begins
+        behind it.
+        :param limit: The most records in the page: up to 100, which is the default.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/audit-records",
+            query={
+                "tenant": tenant,
+                "user": user,
+                "since": since,
+                "until": until,
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.AuditPage = parse(models.AuditPage, raw)
+        return answer
+
     def put_room_type(
         self,
         type: str,
@@ -3429,6 +3755,8 @@ class Routes(Transport):
         hide_member_events: bool | None = None,
         threads_apart: bool | None = None,
         push_every_message: bool | None = None,
+        watcher_role: str | None = None,
+        preset: str | None = None,
     ) -> None:
         """Creates or replaces a room type.
 
@@ -3440,6 +3768,12 @@ class Routes(Transport):
         `also_in_room`.
         :param push_every_message: Every message causes push notifications, also in a room of
         more than 256 members.
+        :param watcher_role: One of `roles`. With it, non-members may watch the open rooms of
+        this type, and have those permissions of the role that let them write, react and see the
+        members.
+        :param preset: Starts from the settings of `messaging`, `team`, `community`, `livestream`
+        or `support`. The other fields override them, and a role replaces the preset's role of
+        the same name.
         :param type: The name of the room type.
         """
         self._call(Call(
@@ -3452,6 +3786,8 @@ class Routes(Transport):
                 "hide_member_events": hide_member_events,
                 "threads_apart": threads_apart,
                 "push_every_message": push_every_message,
+                "watcher_role": watcher_role,
+                "preset": preset,
             },
         ))
 
@@ -3537,7 +3873,7 @@ class Routes(Transport):
         :param members: All members. Other members are removed, except outsiders.
         :param type: The name of the room's type. Without it the room has none.
         :param data: The room's whole data.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}/roster",
@@ -3567,7 +3903,7 @@ class Routes(Transport):
 
         :param outsiders: The names of users of no tenant. Over HTTP, id:ID is here an id outside
         of all tenants.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = self._call(Call(
             "POST", "/v1/rooms/{room}/outsiders",
@@ -3627,6 +3963,82 @@ class Routes(Transport):
         answer: str = raw.decode()
         return answer
 
+    def put_settings(
+        self,
+        *,
+        registration: models.Registration | None = None,
+        directory: str | None = None,
+        room_type: str | None = None,
+        presence: models.Visibility | None = None,
+        search: bool | None = None,
+    ) -> models.AppSettings:
+        """Changes the given settings of the whole app.
+
+        :param registration: With `closed`, only backends, operators and JWTs create accounts.
+        :param directory: The directory of new users and rooms outside of tenants. Users who
+        register get none.
+        :param room_type: The type of new rooms that are created without one.
+        :param presence: The visibility of new users' presence, until they change it.
+        :param search: Turns on the search for messages, and indexes the earlier ones.
+        """
+        raw = self._call(Call(
+            "PUT", "/v1/settings",
+            body={
+                "registration": registration,
+                "directory": directory,
+                "room_type": room_type,
+                "presence": presence,
+                "search": search,
+            },
+        ))
+        answer: models.AppSettings = parse(models.AppSettings, raw)
+        return answer
+
+    def get_settings(
+        self,
+    ) -> models.AppSettings:
+        """Shows the settings of the whole app.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/settings",
+        ))
+        answer: models.AppSettings = parse(models.AppSettings, raw)
+        return answer
+
+    def put_app_words(
+        self,
+        action: str,
+        content: str | bytes | Iterable[bytes],
+    ) -> None:
+        """Replaces a word list of the whole app.
+
+        :param action: The list is the one to refuse, to mask or to flag.
+        """
+        self._call(Call(
+            "PUT", "/v1/settings/words/{action}",
+            content=content,
+            path={
+                "action": action,
+            },
+        ))
+
+    def get_app_words(
+        self,
+        action: str,
+    ) -> str:
+        """Shows a word list of the whole app.
+
+        :param action: The list is the one to refuse, to mask or to flag.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/settings/words/{action}",
+            path={
+                "action": action,
+            },
+        ))
+        answer: str = raw.decode()
+        return answer
+
     def list_cases(
         self,
         *,
@@ -3663,8 +4075,8 @@ class Routes(Transport):
     ) -> models.Case:
         """Shows a case with its evidence.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param with_: With `people`, the answer has the profiles and the app's ids of the users
         whom it names.
@@ -3682,6 +4094,25 @@ class Routes(Transport):
         answer: models.Case = parse(models.Case, raw)
         return answer
 
+    def delete_case(
+        self,
+        conversation: str,
+        seq: int,
+    ) -> None:
+        """Deletes a case with its evidence.
+
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/cases/{seq}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+        ))
+
     def decide_case(
         self,
         conversation: str,
@@ -3697,8 +4128,8 @@ class Routes(Transport):
         :param version: The version that the moderator has seen. Without it, the case must be
         open.
         :param tell: A message for those who reported, and after `erased` also for the author.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = self._call(Call(
@@ -3714,6 +4145,67 @@ class Routes(Transport):
             },
         ))
         answer: models.Case = parse(models.Case, raw)
+        return answer
+
+    def erase_conversation(
+        self,
+        conversation: str,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.Deletion:
+        """Deletes a room or a direct chat, and begins to erase its data from the disks of all
+        nodes.
+
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/conversations/{conversation}/erasure",
+            path={
+                "conversation": conversation,
+            },
+            header={
+                "Idempotency-Key": idempotency_key,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    def get_conversation_deletion(
+        self,
+        conversation: str,
+    ) -> models.Deletion:
+        """Tells how far the deletion or erasure of a conversation has come.
+
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
+        """
+        raw = self._call(Call(
+            "GET", "/v1/conversations/{conversation}/deletion",
+            path={
+                "conversation": conversation,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    def erase_tenant(
+        self,
+        tenant: str,
+    ) -> models.Deletion:
+        """Deletes a tenant, and begins to erase its data from the disks of all nodes.
+
+        :param tenant: The name of the tenant.
+        """
+        raw = self._call(Call(
+            "POST", "/v1/tenants/{tenant}/erasure",
+            path={
+                "tenant": tenant,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
         return answer
 
     def change_password(
@@ -3956,18 +4448,22 @@ class AsyncRoutes(AsyncTransport):
         *,
         display_name: str | None = None,
         avatar: str | None = None,
+        avatar_from_user: bool | None = None,
         locked: bool | None = None,
         confined: bool | None = None,
         directory: str | None = None,
         data: Mapping[str, Any] | None = None,
         locked_until: int | str | datetime | None = None,
         rights: str | None = None,
+        moderator: bool | None = None,
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
 
         :param display_name: The name that people see. It may be empty.
         :param avatar: The address of the user's picture. The form file:SHA256 names a file that
         the user has uploaded.
+        :param avatar_from_user: The user chose this avatar, so the profile does not get
+        `avatar_trusted`.
         :param locked: A locked user cannot log in. This field does not change a lock that an
         operator has set.
         :param confined: A confined user takes part in the conversations that a backend opens,
@@ -3979,6 +4475,8 @@ class AsyncRoutes(AsyncTransport):
         scope `import`. It shortens no other lock, and only an operator lifts it.
         :param rights: The name of the user's profile of rights, or an empty text for the default
         one.
+        :param moderator: The user moderates all watchable rooms of their tenant, or without a
+        tenant those that have none.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -3989,12 +4487,14 @@ class AsyncRoutes(AsyncTransport):
             body={
                 "display_name": display_name,
                 "avatar": avatar,
+                "avatar_from_user": avatar_from_user,
                 "locked": locked,
                 "confined": confined,
                 "directory": directory,
                 "data": data,
                 "locked_until": locked_until,
                 "rights": rights,
+                "moderator": moderator,
             },
         ))
         answer: models.User = parse(models.User, raw)
@@ -4118,6 +4618,31 @@ class AsyncRoutes(AsyncTransport):
         answer: models.RoomsPage = parse(models.RoomsPage, raw)
         return answer
 
+    async def browse_rooms(
+        self,
+        *,
+        directory: str | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.ActiveRooms:
+        """Lists the open rooms of a directory, with member counts.
+
+        :param directory: Only services name a directory; users browse the one in which they are
+        listed.
+        :param page: The `next` of the previous answer. Leave it out to get the first page.
+        :param limit: The greatest number of rooms on the page, up to 256. The default is 50.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/directory/open-rooms",
+            query={
+                "directory": directory,
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.ActiveRooms = parse(models.ActiveRooms, raw)
+        return answer
+
     async def get_presence(
         self,
         *,
@@ -4221,6 +4746,7 @@ class AsyncRoutes(AsyncTransport):
         hide_text: bool | None = None,
         data_only: bool | None = None,
         words: models.PushWordsInput | None = None,
+        thread_mentions: bool | None = None,
     ) -> models.PushState:
         """Gives the node the push token of this device.
 
@@ -4235,6 +4761,8 @@ class AsyncRoutes(AsyncTransport):
         if the push app allows that.
         :param data_only: FCM sends data messages to this Android device, and the app shows the
         notifications itself.
+        :param thread_mentions: The badge of this device also counts mentions in thread-only
+        replies.
         """
         raw = await self._call(Call(
             "PUT", "/v1/me/push",
@@ -4247,6 +4775,7 @@ class AsyncRoutes(AsyncTransport):
                 "hide_text": hide_text,
                 "data_only": data_only,
                 "words": words,
+                "thread_mentions": thread_mentions,
             },
         ))
         answer: models.PushState = parse(models.PushState, raw)
@@ -4503,8 +5032,8 @@ class AsyncRoutes(AsyncTransport):
         :param unseen_from: The first seq that the author had not seen when writing. Messages
         from there on stay unread. Without it, writing marks the whole conversation as read. It
         needs the feature `exact_list`.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -4556,11 +5085,12 @@ class AsyncRoutes(AsyncTransport):
         with_: list[str] | None = None,
         thread: int | None = None,
         folded: bool | None = None,
+        skip: models.SkippedEvents | None = None,
     ) -> models.MessagesPage:
         """Reads a range of messages, by default the last 50.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param before: The page has the last messages whose seq is lower than this.
         :param after: The page has the first messages whose seq is higher than this.
         :param since: The page has only messages from this time on.
@@ -4576,6 +5106,7 @@ class AsyncRoutes(AsyncTransport):
         :param folded: The page has only the messages and events of the timeline, with the
         reader's own reactions. The records of edits, reactions and recalls are left out. It
         needs the feature `exact_list`.
+        :param skip: The events that a folded page leaves out.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations/{conversation}/messages",
@@ -4593,6 +5124,7 @@ class AsyncRoutes(AsyncTransport):
                 "with": with_,
                 "thread": thread,
                 "folded": folded,
+                "skip": skip,
             },
         ))
         answer: models.MessagesPage = parse(models.MessagesPage, raw)
@@ -4721,8 +5253,8 @@ class AsyncRoutes(AsyncTransport):
         :param unseen_from: The first seq that the author had not seen when writing. Messages
         from there on stay unread. Without it, writing marks the whole conversation as read. It
         needs the feature `exact_list`.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
@@ -4773,8 +5305,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Recalls a message for all, or with for=me hides it from you.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param unseen_from: For a recall: the first seq that the user had not seen. Messages from
         there on stay unread.
@@ -4803,8 +5335,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.VersionsPage:
         """Lists the original of a message and its edits.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -4827,8 +5359,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ReadersPage:
         """Lists the members who have read a message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of readers on the page, up to 256.
@@ -4855,8 +5387,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Delivery:
         """Tells whether a message has reached a user, and which rule holds it back.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
@@ -4882,8 +5414,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Reacts to a message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
         :param unseen_from: The first seq that the author had not seen when writing. Messages
@@ -4917,8 +5449,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ReactionsPage:
         """Lists the users who have reacted to a message, with their reactions.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of users on the page, up to 256.
@@ -4948,8 +5480,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Takes a reaction back.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param reaction: The reaction, which is an emoji or a word.
         :param unseen_from: The first seq that the author had not seen when writing. Messages
@@ -4986,8 +5518,8 @@ class AsyncRoutes(AsyncTransport):
         :param following: The user follows the thread, so `threads` lists it. Once this is set to
         false, no reply or mention makes the user follow the thread again.
         :param read: The user has read the replies up to this seq.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -5014,8 +5546,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ThreadsPage:
         """Lists the threads that you follow, with their unread replies.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param limit: The greatest number of threads on the page, up to 50.
         :param unread: The page has only threads with unread replies.
@@ -5046,8 +5578,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Sent:
         """Sends a text in UTF-8 that members read while its chunks arrive.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param reply_to: The seq of the message that this one answers.
         :param stoppable: Readers may stop the message. Only the value in the first piece counts.
         :param thread: The seq of the thread's root, if this message is a reply in a thread.
@@ -5082,8 +5614,8 @@ class AsyncRoutes(AsyncTransport):
         """Stops a growing message whose writer allows that.
 
         :param counter: The counter of the growing message, as its pieces have it.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         await self._call(Call(
             "POST", "/v1/conversations/{conversation}/growing/stop",
@@ -5111,6 +5643,8 @@ class AsyncRoutes(AsyncTransport):
         title: str | None = None,
         current: bool | None = None,
         previews: bool | None = None,
+        compact: bool | None = None,
+        by_sort_time: bool | None = None,
     ) -> models.ConversationsPage:
         """Lists your conversations.
 
@@ -5135,6 +5669,10 @@ class AsyncRoutes(AsyncTransport):
         :param current: The list leaves out rooms that the user is no longer in. It needs the
         feature `exact_list`.
         :param previews: Each row includes its `preview`. It needs the feature `exact_list`.
+        :param compact: Each row includes its `preview`, and no `last`. It needs the feature
+        `compact`.
+        :param by_sort_time: Orders and pages the list by `sort_time`, and not by `active`. Over
+        HTTP this is the default.
         """
         raw = await self._call(Call(
             "GET", "/v1/conversations",
@@ -5151,6 +5689,8 @@ class AsyncRoutes(AsyncTransport):
                 "title": title,
                 "current": current,
                 "previews": previews,
+                "compact": compact,
+                "by_sort_time": by_sort_time,
             },
         ))
         answer: models.ConversationsPage = parse(models.ConversationsPage, raw)
@@ -5175,8 +5715,8 @@ class AsyncRoutes(AsyncTransport):
         in it.
         :param unread_from: The conversation is marked as unread from this seq on, until the next
         `read`. With 0 the mark is removed. No other user sees the mark.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/conversations/{conversation}",
@@ -5202,8 +5742,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -5229,8 +5769,8 @@ class AsyncRoutes(AsyncTransport):
 
         :param seconds: The number of seconds from sending until a message disappears, from 10
         seconds to a year. With 0, messages stay.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/conversations/{conversation}/disappearing",
@@ -5252,9 +5792,9 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Conversation:
         """Marks all messages up to the given seq as read.
 
-        :param seq: The seq of the message, which is its number in the conversation.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param seq: The seq of the last message that the user has read.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         raw = await self._call(Call(
             "PUT", "/v1/conversations/{conversation}/read",
@@ -5274,8 +5814,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Shows others that you are typing.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         await self._call(Call(
             "POST", "/v1/conversations/{conversation}/typing",
@@ -5306,8 +5846,8 @@ class AsyncRoutes(AsyncTransport):
         :param prefix: The last word of `text` also matches longer words that begin with it. The
         node must run with `--search-prefixes`.
         :param sender: Only messages of this user are found.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param with_: With `people` in this list, the page includes the profiles of the users
         whom it names. With `data`, the profiles include the users' data.
@@ -5400,8 +5940,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> bytes:
         """Downloads a file of a message, or a range of it.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param ticket: The ticket from the `url` of a file or from an `avatar_url`. It takes the
         place of a token.
@@ -5441,8 +5981,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.FileState:
         """Makes a file of a message yours, so that you may send it in other messages.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param index: The position of the file among the message's attachments. The first is 0.
         :param thumbnail: The request keeps the thumbnail of the file, and not the file itself.
@@ -5554,7 +6094,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Room:
         """Shows a room.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms/{room}",
@@ -5618,7 +6158,7 @@ class AsyncRoutes(AsyncTransport):
         it.
         :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
         picture.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "PATCH", "/v1/rooms/{room}",
@@ -5656,7 +6196,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Dissolves a room, so that members can only read it and leave it.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/rooms/{room}",
@@ -5702,7 +6242,7 @@ class AsyncRoutes(AsyncTransport):
         :param sealed: The room is sealed from its first message. It cannot be live or have
         shared history.
         :param type: The name of the room's type. Only backends give one.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}",
@@ -5734,7 +6274,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Pins a message for all members.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -5754,7 +6294,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Unpins a message.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -5777,7 +6317,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.MessagesPage:
         """Reads the pinned messages that you may see.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param limit: The greatest number of messages on the page, up to 256. The default is 50.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param with_: With `people` in this list, the page includes the profiles of the users
@@ -5805,14 +6345,17 @@ class AsyncRoutes(AsyncTransport):
         page: str | None = None,
         limit: int | None = None,
         with_: list[str] | None = None,
+        prefix: str | None = None,
     ) -> models.MembersPage:
         """Lists the members of a room, and shows its settings.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of users on the page, up to 256.
         :param with_: With `people` in this list, the page includes the profiles of the users
         whom it names. With `data`, it includes the app's data of memberships and profiles.
+        :param prefix: Lists only the members whose name or display name has words that begin
+        with these. The page includes their profiles.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms/{room}/members",
@@ -5824,6 +6367,7 @@ class AsyncRoutes(AsyncTransport):
                 "page": page,
                 "limit": limit,
                 "with": with_,
+                "prefix": prefix,
             },
         ))
         answer: models.MembersPage = parse(models.MembersPage, raw)
@@ -5838,7 +6382,7 @@ class AsyncRoutes(AsyncTransport):
         """Adds members.
 
         :param members: The names of the users to add or remove.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "POST", "/v1/rooms/{room}/members",
@@ -5871,7 +6415,7 @@ class AsyncRoutes(AsyncTransport):
         :param muted_until: The time at which the mute ends. With 0 the mute is lifted.
         :param data: A merge patch (RFC 7396) for the data of the users' memberships, which has
         up to 512 bytes. This field needs an API key.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -5897,7 +6441,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Removes a member.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -5909,6 +6453,31 @@ class AsyncRoutes(AsyncTransport):
         ))
         answer: models.Change | None = parse(models.Change | None, raw)
         return answer
+
+    async def clear_live_messages(
+        self,
+        room: str,
+        member: str,
+        *,
+        time: int | str | datetime | None = None,
+    ) -> None:
+        """Takes one or all messages of a user off the screens of a live room.
+
+        :param room: The id of a room, or key: and the app's key.
+        :param member: The user, as @ and the name. API keys may also write id: and the app's id.
+        :param time: The `time` of one message. Without it, all messages of the authors are
+        cleared.
+        """
+        await self._call(Call(
+            "DELETE", "/v1/rooms/{room}/live-messages/{member}",
+            path={
+                "room": room,
+                "member": member,
+            },
+            query={
+                "time": time,
+            },
+        ))
 
     async def ban(
         self,
@@ -5925,7 +6494,7 @@ class AsyncRoutes(AsyncTransport):
         :param reason: The reason for the ban. Admins and the banned users see it.
         :param wipe: The node recalls the users' messages of the last so many seconds, soon after
         it answers.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -5950,7 +6519,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Ends a ban.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -5970,7 +6539,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Admits a user who has asked to join.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -5990,7 +6559,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Refuses a user who has asked to join.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param member: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -6013,7 +6582,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.RoomLogPage:
         """Shows admins the room's log of invitations, bans and mutes, newest first.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         :param before: The page has only entries with a lower number than this. With 0 it begins
         at the newest entry.
         :param page: The `next` of the previous answer. It takes the place of `before`.
@@ -6047,7 +6616,7 @@ class AsyncRoutes(AsyncTransport):
         :param uses: The number of times that a new link can be used. The default is 100.
         :param code: The code of a new link, which is 16 random bytes. If it is left out, the
         node chooses one.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "POST", "/v1/rooms/{room}/links",
@@ -6069,7 +6638,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.LinkList:
         """Lists your links into a room; admins get all of its links.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "GET", "/v1/rooms/{room}/links",
@@ -6092,7 +6661,7 @@ class AsyncRoutes(AsyncTransport):
         :param code: The secret code of the link.
         :param look: The request only shows the room to which the link leads, and does not join
         it. The answer is `invitation`.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "POST", "/v1/rooms/{room}/enter",
@@ -6114,7 +6683,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Revokes a link.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         await self._call(Call(
             "DELETE", "/v1/rooms/{room}/links/{link}",
@@ -6130,7 +6699,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Joins a room, or asks an admin for admission and answers 202.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}/members/me",
@@ -6147,7 +6716,7 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Change | None:
         """Leaves a room.
 
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "DELETE", "/v1/rooms/{room}/members/me",
@@ -6182,6 +6751,89 @@ class AsyncRoutes(AsyncTransport):
         answer: models.Session = parse(models.Session, raw)
         return answer
 
+    async def upsert_room(
+        self,
+        room: str,
+        *,
+        members: list[str] | None = None,
+        type: str | None = None,
+        title: str | None = None,
+        directory: str | None = None,
+        history: models.HistoryAccess | None = None,
+        announcement: str | None = None,
+        quiet: bool | None = None,
+        keep: models.RetentionInput | None = None,
+        inviters: models.Role | None = None,
+        slow: int | None = None,
+        newcomers: int | None = None,
+        members_mention_all: bool | None = None,
+        data: Mapping[str, Any] | None = None,
+        tags: list[str] | None = None,
+        sealable: bool | None = None,
+        picture: str | None = None,
+        access: models.Access | None = None,
+        live: bool | None = None,
+        sealed: bool | None = None,
+    ) -> models.Room:
+        """Creates the managed room with the app's key, or updates the given settings.
+
+        :param members: The names of the users to add. The creator is a member too, unless the
+        room is managed.
+        :param type: The name of the room's type. Only backends give one.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param announcement: A text that all members see. An empty text removes the announcement.
+        :param quiet: In a quiet room only admins may write.
+        :param keep: The room's retention. The operator's retention applies too, and may delete
+        messages sooner.
+        :param inviters: The lowest role that may invite.
+        :param slow: The number of seconds that a member must wait between two messages.
+        :param newcomers: The number of seconds that a new member must wait before writing.
+        :param members_mention_all: Every member may send with `mention_all`, and not only
+        admins.
+        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
+        This field needs an API key.
+        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
+        each. This field needs an API key.
+        :param sealable: Any member may seal the managed room. This field needs an API key.
+        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
+        picture.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
+        :param sealed: The room is sealed from its first message. It cannot be live or have
+        shared history.
+        :param room: The id of a room, or key: and the app's key.
+        """
+        raw = await self._call(Call(
+            "PUT", "/v1/rooms/{room}/settings",
+            path={
+                "room": room,
+            },
+            body={
+                "members": members,
+                "type": type,
+                "title": title,
+                "directory": directory,
+                "history": history,
+                "announcement": announcement,
+                "quiet": quiet,
+                "keep": keep,
+                "inviters": inviters,
+                "slow": slow,
+                "newcomers": newcomers,
+                "members_mention_all": members_mention_all,
+                "data": data,
+                "tags": tags,
+                "sealable": sealable,
+                "picture": picture,
+                "access": access,
+                "live": live,
+                "sealed": sealed,
+            },
+        ))
+        answer: models.Room = parse(models.Room, raw)
+        return answer
+
     async def issue_token(
         self,
         name: str,
@@ -6204,6 +6856,27 @@ class AsyncRoutes(AsyncTransport):
             body={
                 "seconds": seconds,
                 "device": device,
+            },
+        ))
+        answer: models.ShortToken = parse(models.ShortToken, raw)
+        return answer
+
+    async def issue_viewer_token(
+        self,
+        *,
+        rooms: list[str],
+        seconds: int | None = None,
+    ) -> models.ShortToken:
+        """Issues a read-only token for anonymous viewers of watchable rooms.
+
+        :param rooms: The rooms that its holders may watch, at most 16.
+        :param seconds: How long the token is valid, at most a day. The default is an hour.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/viewer-tokens",
+            body={
+                "rooms": rooms,
+                "seconds": seconds,
             },
         ))
         answer: models.ShortToken = parse(models.ShortToken, raw)
@@ -6302,8 +6975,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Exported:
         """Shows the settings and the current and past members of a conversation.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param timers: The `timers` of an earlier answer. It asks for a page of scheduled
         messages and reminders in place of members.
@@ -6460,6 +7133,40 @@ class AsyncRoutes(AsyncTransport):
         answer: bytes = raw
         return answer
 
+    async def deactivate_user(
+        self,
+        name: str,
+    ) -> models.User:
+        """Keeps a user out, stops their notifications, and frees their seat in the tenant.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/users/{name}/deactivate",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.User = parse(models.User, raw)
+        return answer
+
+    async def reactivate_user(
+        self,
+        name: str,
+    ) -> models.User:
+        """Lets a deactivated user in again, if the tenant has a free seat.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/users/{name}/reactivate",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.User = parse(models.User, raw)
+        return answer
+
     async def erase_user(
         self,
         name: str,
@@ -6492,6 +7199,23 @@ class AsyncRoutes(AsyncTransport):
             },
         ))
         answer: models.Erasure = parse(models.Erasure, raw)
+        return answer
+
+    async def get_user_deletion(
+        self,
+        name: str,
+    ) -> models.Deletion:
+        """Tells how far the deletion of an account has come.
+
+        :param name: The user, as @ and the name. API keys may also write id: and the app's id.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/users/{name}/deletion",
+            path={
+                "name": name,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
         return answer
 
     async def broadcast(
@@ -6596,8 +7320,8 @@ class AsyncRoutes(AsyncTransport):
 
         :param data: A JSON object. Without it the annotation is removed.
         :param picture: A PNG, JPEG, GIF or WebP. Only the annotation `preview` has one.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param annotation: The name of the annotation.
         """
@@ -6622,8 +7346,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Removes an annotation, or the link preview of your message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param annotation: The name of the annotation.
         """
@@ -6647,8 +7371,8 @@ class AsyncRoutes(AsyncTransport):
 
         :param options: The positions of all options that the user chooses, from 0 on. They
         replace the user's earlier vote, so an empty list takes that back.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -6674,8 +7398,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.ReactionsPage:
         """Lists who has voted for what in a poll.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param page: The `next` of the previous answer. Leave it out to get the first page.
         :param limit: The greatest number of users on the page, up to 256.
@@ -6701,8 +7425,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Tally:
         """Ends a poll.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -6726,8 +7450,8 @@ class AsyncRoutes(AsyncTransport):
 
         :param kind: The app's word for the signal, with the characters of an annotation's name.
         :param data: A JSON object of up to 1 KiB.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         """
         await self._call(Call(
             "POST", "/v1/conversations/{conversation}/signals",
@@ -6785,8 +7509,8 @@ class AsyncRoutes(AsyncTransport):
         of up to 256 bytes.
         :param also_in_room: The reply also stands in the timeline of a room whose type keeps
         threads apart.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param idempotency_key: A key that identifies the request. A repeat with the same key
         changes nothing, and gets the first answer.
         """
@@ -6849,8 +7573,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Scheduled:
         """Cancels a scheduled message, or dismisses one that was refused.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param scheduled: The id of the scheduled message.
         """
         raw = await self._call(Call(
@@ -6874,8 +7598,8 @@ class AsyncRoutes(AsyncTransport):
 
         :param seconds: The number of seconds after the time of the message. 0 cancels the
         reminder.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         await self._call(Call(
@@ -6896,8 +7620,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> None:
         """Cancels the reminder of a message.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         await self._call(Call(
@@ -6920,8 +7644,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Found:
         """Lists the messages with pictures or files, newest first.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param sender: Only messages of this user are found.
         :param page: The `next` of the previous answer. It takes the place of `before`.
         :param with_: With `people`, the page has the profiles of the users that it names.
@@ -7042,11 +7766,11 @@ class AsyncRoutes(AsyncTransport):
         suspended: bool | None = None,
         delete_after_days: int | None = None,
     ) -> models.Tenant:
-        """Creates, suspends or resumes a tenant, or schedules its deletion.
+        """Creates, suspends or resumes a tenant.
 
         :param suspended: The tenant's users and bound keys are disconnected, and cannot log in.
-        :param delete_after_days: Suspends the tenant, and deletes it so many days from now. A
-        request without it cancels that.
+        :param delete_after_days: Schedules the deletion of an existing tenant, as
+        `schedule_tenant_deletion` does. A request without it cancels that.
         :param tenant: The name of the tenant.
         """
         raw = await self._call(Call(
@@ -7169,6 +7893,100 @@ class AsyncRoutes(AsyncTransport):
         answer: models.TenantsPage = parse(models.TenantsPage, raw)
         return answer
 
+    async def schedule_tenant_deletion(
+        self,
+        tenant: str,
+        *,
+        after_days: int,
+    ) -> models.Deletion:
+        """Suspends a tenant, and deletes it after some days; a repeat keeps the date.
+
+        :param after_days: The deletion begins so many days from now. Another number than before
+        sets a new date.
+        :param tenant: The name of the tenant.
+        """
+        raw = await self._call(Call(
+            "PUT", "/v1/tenants/{tenant}/deletion",
+            path={
+                "tenant": tenant,
+            },
+            body={
+                "after_days": after_days,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    async def cancel_tenant_deletion(
+        self,
+        tenant: str,
+    ) -> models.Tenant:
+        """Cancels the scheduled deletion of a tenant.
+
+        :param tenant: The name of the tenant.
+        """
+        raw = await self._call(Call(
+            "DELETE", "/v1/tenants/{tenant}/deletion",
+            path={
+                "tenant": tenant,
+            },
+        ))
+        answer: models.Tenant = parse(models.Tenant, raw)
+        return answer
+
+    async def get_tenant_deletion(
+        self,
+        tenant: str,
+    ) -> models.Deletion:
+        """Tells when the deletion or erasure of a tenant begins, or how far it has come.
+
+        :param tenant: The name of the tenant.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/tenants/{tenant}/deletion",
+            path={
+                "tenant": tenant,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    async def list_audit_records(
+        self,
+        *,
+        tenant: str | None = None,
+        user: str | None = None,
+        since: int | str | datetime | None = None,
+        until: int | str | datetime | None = None,
+        page: str | None = None,
+        limit: int | None = None,
+    ) -> models.AuditPage:
+        """Lists the changes of access, keys, settings and tenants, and the exports and
+        deletions.
+
+        :param tenant: Only the records of this tenant, which may have been deleted. By default
+        it is the tenant of the request, and without one the answer has all records.
+        :param user: Only the records whose target is this user, who may have been deleted.
+        :param since: Only records from this time on.
+        :param until: Only records before this time.
+        :param page: The `next` of the previous answer, or the `id` of a record. The page begins
+        behind it.
+        :param limit: The most records in the page: up to 100, which is the default.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/audit-records",
+            query={
+                "tenant": tenant,
+                "user": user,
+                "since": since,
+                "until": until,
+                "page": page,
+                "limit": limit,
+            },
+        ))
+        answer: models.AuditPage = parse(models.AuditPage, raw)
+        return answer
+
     async def put_room_type(
         self,
         type: str,
@@ -7177,6 +7995,8 @@ class AsyncRoutes(AsyncTransport):
         hide_member_events: bool | None = None,
         threads_apart: bool | None = None,
         push_every_message: bool | None = None,
+        watcher_role: str | None = None,
+        preset: str | None = None,
     ) -> None:
         """Creates or replaces a room type.
 
@@ -7188,6 +8008,12 @@ class AsyncRoutes(AsyncTransport):
         `also_in_room`.
         :param push_every_message: Every message causes push notifications, also in a room of
         more than 256 members.
+        :param watcher_role: One of `roles`. With it, non-members may watch the open rooms of
+        this type, and have those permissions of the role that let them write, react and see the
+        members.
+        :param preset: Starts from the settings of `messaging`, `team`, `community`, `livestream`
+        or `support`. The other fields override them, and a role replaces the preset's role of
+        the same name.
         :param type: The name of the room type.
         """
         await self._call(Call(
@@ -7200,6 +8026,8 @@ class AsyncRoutes(AsyncTransport):
                 "hide_member_events": hide_member_events,
                 "threads_apart": threads_apart,
                 "push_every_message": push_every_message,
+                "watcher_role": watcher_role,
+                "preset": preset,
             },
         ))
 
@@ -7285,7 +8113,7 @@ class AsyncRoutes(AsyncTransport):
         :param members: All members. Other members are removed, except outsiders.
         :param type: The name of the room's type. Without it the room has none.
         :param data: The room's whole data.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}/roster",
@@ -7315,7 +8143,7 @@ class AsyncRoutes(AsyncTransport):
 
         :param outsiders: The names of users of no tenant. Over HTTP, id:ID is here an id outside
         of all tenants.
-        :param room: The id of a room. API keys may also write key: and the app's key.
+        :param room: The id of a room, or key: and the app's key.
         """
         raw = await self._call(Call(
             "POST", "/v1/rooms/{room}/outsiders",
@@ -7375,6 +8203,82 @@ class AsyncRoutes(AsyncTransport):
         answer: str = raw.decode()
         return answer
 
+    async def put_settings(
+        self,
+        *,
+        registration: models.Registration | None = None,
+        directory: str | None = None,
+        room_type: str | None = None,
+        presence: models.Visibility | None = None,
+        search: bool | None = None,
+    ) -> models.AppSettings:
+        """Changes the given settings of the whole app.
+
+        :param registration: With `closed`, only backends, operators and JWTs create accounts.
+        :param directory: The directory of new users and rooms outside of tenants. Users who
+        register get none.
+        :param room_type: The type of new rooms that are created without one.
+        :param presence: The visibility of new users' presence, until they change it.
+        :param search: Turns on the search for messages, and indexes the earlier ones.
+        """
+        raw = await self._call(Call(
+            "PUT", "/v1/settings",
+            body={
+                "registration": registration,
+                "directory": directory,
+                "room_type": room_type,
+                "presence": presence,
+                "search": search,
+            },
+        ))
+        answer: models.AppSettings = parse(models.AppSettings, raw)
+        return answer
+
+    async def get_settings(
+        self,
+    ) -> models.AppSettings:
+        """Shows the settings of the whole app.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/settings",
+        ))
+        answer: models.AppSettings = parse(models.AppSettings, raw)
+        return answer
+
+    async def put_app_words(
+        self,
+        action: str,
+        content: str | bytes | AsyncIterable[bytes],
+    ) -> None:
+        """Replaces a word list of the whole app.
+
+        :param action: The list is the one to refuse, to mask or to flag.
+        """
+        await self._call(Call(
+            "PUT", "/v1/settings/words/{action}",
+            content=content,
+            path={
+                "action": action,
+            },
+        ))
+
+    async def get_app_words(
+        self,
+        action: str,
+    ) -> str:
+        """Shows a word list of the whole app.
+
+        :param action: The list is the one to refuse, to mask or to flag.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/settings/words/{action}",
+            path={
+                "action": action,
+            },
+        ))
+        answer: str = raw.decode()
+        return answer
+
     async def list_cases(
         self,
         *,
@@ -7411,8 +8315,8 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.Case:
         """Shows a case with its evidence.
 
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         :param with_: With `people`, the answer has the profiles and the app's ids of the users
         whom it names.
@@ -7430,6 +8334,25 @@ class AsyncRoutes(AsyncTransport):
         answer: models.Case = parse(models.Case, raw)
         return answer
 
+    async def delete_case(
+        self,
+        conversation: str,
+        seq: int,
+    ) -> None:
+        """Deletes a case with its evidence.
+
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
+        :param seq: The seq of a message, which is its number in the conversation.
+        """
+        await self._call(Call(
+            "DELETE", "/v1/conversations/{conversation}/cases/{seq}",
+            path={
+                "conversation": conversation,
+                "seq": seq,
+            },
+        ))
+
     async def decide_case(
         self,
         conversation: str,
@@ -7445,8 +8368,8 @@ class AsyncRoutes(AsyncTransport):
         :param version: The version that the moderator has seen. Without it, the case must be
         open.
         :param tell: A message for those who reported, and after `erased` also for the author.
-        :param conversation: The id of a conversation, or @bob for the direct chat with bob. API
-        keys may also write key:KEY or id:ID.
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
         :param seq: The seq of a message, which is its number in the conversation.
         """
         raw = await self._call(Call(
@@ -7462,6 +8385,67 @@ class AsyncRoutes(AsyncTransport):
             },
         ))
         answer: models.Case = parse(models.Case, raw)
+        return answer
+
+    async def erase_conversation(
+        self,
+        conversation: str,
+        *,
+        idempotency_key: str | None = None,
+    ) -> models.Deletion:
+        """Deletes a room or a direct chat, and begins to erase its data from the disks of all
+        nodes.
+
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
+        :param idempotency_key: A key that identifies the request. A repeat with the same key
+        changes nothing, and gets the first answer.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/conversations/{conversation}/erasure",
+            path={
+                "conversation": conversation,
+            },
+            header={
+                "Idempotency-Key": idempotency_key,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    async def get_conversation_deletion(
+        self,
+        conversation: str,
+    ) -> models.Deletion:
+        """Tells how far the deletion or erasure of a conversation has come.
+
+        :param conversation: The id of a conversation, key:KEY, or @bob for the direct chat with
+        bob. API keys may also write id:ID.
+        """
+        raw = await self._call(Call(
+            "GET", "/v1/conversations/{conversation}/deletion",
+            path={
+                "conversation": conversation,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
+        return answer
+
+    async def erase_tenant(
+        self,
+        tenant: str,
+    ) -> models.Deletion:
+        """Deletes a tenant, and begins to erase its data from the disks of all nodes.
+
+        :param tenant: The name of the tenant.
+        """
+        raw = await self._call(Call(
+            "POST", "/v1/tenants/{tenant}/erasure",
+            path={
+                "tenant": tenant,
+            },
+        ))
+        answer: models.Deletion = parse(models.Deletion, raw)
         return answer
 
     async def change_password(

@@ -70,6 +70,12 @@ ConversationList: TypeAlias = str | Literal[
 """The conversations that a list has, and their order."""
 
 
+DeletionState: TypeAlias = str | Literal[
+    "deleting", "deleted", "erasing", "retained", "erased", "scheduled"
+]
+"""A deletion ends at `deleted`, and an erasure at `erased`."""
+
+
 DeliveryState: TypeAlias = str | Literal[
     "no", "yes", "pending", "unknown"
 ]
@@ -166,6 +172,12 @@ Reason: TypeAlias = str | Literal[
 """The reason for a report."""
 
 
+Registration: TypeAlias = str | Literal[
+    "open", "closed"
+]
+"""Whether people may create accounts with a name and a password."""
+
+
 RegistrationMeans: TypeAlias = str | Literal[
     "password", "jwt", "service"
 ]
@@ -194,6 +206,12 @@ ScheduledState: TypeAlias = str | Literal[
     "waiting", "sent", "refused", "cancelled"
 ]
 """The state of a scheduled message."""
+
+
+SkippedEvents: TypeAlias = str | Literal[
+    "none", "hidden", "members", "events"
+]
+"""`hidden` are the events `members_changed`, and `members` all events about members."""
 
 
 TenantState: TypeAlias = str | Literal[
@@ -272,6 +290,10 @@ class Account(Model):
     """The tenant to which the user belongs, if any."""
     rights: str | None = None
     """The name of the user's profile of rights, if a backend has given one."""
+    deactivated: bool | None = None
+    """A backend has deactivated the account."""
+    moderator: bool | None = None
+    """The user moderates the watchable rooms of their tenant."""
 
 
 class AccountsPage(Model):
@@ -344,6 +366,52 @@ class AnnotationInput(Model):
     """The link preview has a picture."""
     picture_url: str | None = None
     """The address at which the node serves the picture."""
+
+
+class AppSettings(Model):
+    """The settings of the whole app."""
+
+    registration: Registration
+    """With `closed`, only backends, operators and JWTs create accounts."""
+    presence: Visibility
+    """The visibility of new users' presence, until they change it."""
+    search: bool
+    """Turns on the search for messages, and indexes the earlier ones."""
+    directory: str | None = None
+    """The directory of new users and rooms outside of tenants. Users who register get none."""
+    room_type: str | None = None
+    """The type of new rooms that are created without one."""
+
+
+class AuditPage(Model):
+    """A page of the audit trail, oldest record first."""
+
+    records: list[AuditRecord]
+    next: str | None = None
+    """The `page` of the next request. It is missing on the last page. With `user`, an empty page
+    may be followed by others."""
+
+
+class AuditRecord(Model):
+    """A change of access, keys, settings or a tenant, an export or a deletion."""
+
+    id: str
+    """Unique, and in the order of the times."""
+    time: int
+    action: str
+    """The action, such as delete-tenant. Later releases may add actions."""
+    actor_kind: str
+    """One of user, backend, operator and node."""
+    actor: str
+    """The name of a user, SERVICE/KEY for an API key, or the operator's key."""
+    target: str
+    """The kind of what was changed, and its name or id: `tenant north`. A user who has been
+    deleted has the hexadecimal id in the place of the name, also in `actor`."""
+    tenant: str | None = None
+    detail: str | None = None
+    """The new values, such as `after_days=30`."""
+    app_id: str | None = None
+    """The app's id of the user in `target`, until that user is deleted."""
 
 
 class BanBody(Model):
@@ -443,6 +511,13 @@ class Case(Model):
     unsealed: list[UnsealedText] | None = None
     """The texts of sealed messages of the evidence that a reporter has opened."""
     people: list[Profile] | None = None
+
+
+class CaseName(Model):
+    """Identifies a case."""
+
+    conversation: str
+    seq: int
 
 
 class CaseReport(Model):
@@ -850,6 +925,10 @@ class Conversation(Model):
     skipped: bool | None = None
     """The node skips the records before `next` because of `max_backlog`. Only a push has this
     field."""
+    sort_time: int | None = None
+    """The time of the last message of the timeline, or of the user's joining if that was later."""
+    thread_mentions: int | None = None
+    """The unread thread-only replies that mention the user, up to 64."""
     picture_url: str | None = None
     """The address at which the node serves the picture."""
 
@@ -958,6 +1037,8 @@ class ConversationsPage(Model):
     partial: bool | None = None
     """A part of the cluster is unavailable. The rows of its conversations may be out of date and
     lack their last message, so the order, the filters and the totals may be wrong, too."""
+    thread_mentions: int | None = None
+    """The sum of `thread_mentions` over all pages."""
     next: str | None = None
     """The `page` of the next request. It is left out on the last page."""
 
@@ -1005,6 +1086,25 @@ class DecideCaseBody(Model):
     """The version that the moderator has seen. Without it, the case must be open."""
     tell: str | None = None
     """A message for those who reported, and after `erased` also for the author."""
+
+
+class Deletion(Model):
+    """The receipt of the deletion of a user, a conversation or a tenant."""
+
+    state: DeletionState
+    requested: int
+    """The time at which the deletion began, or was scheduled."""
+    finished: int | None = None
+    """The time at which the last node had purged its disk."""
+    waits_for: str | None = None
+    """A description of what the deletion is waiting for, meant for display."""
+    retained_by: list[str] | None = None
+    """The places that still have some of the data: `evidence` of a case, or `events` that wait
+    for a webhook or a feed."""
+    cases: list[CaseName] | None = None
+    """The cases that retain data, up to 16 of them."""
+    delete_at: int | None = None
+    """The time at which a tenant's scheduled deletion begins."""
 
 
 class DeletionData(Model):
@@ -1195,6 +1295,8 @@ class Erasure(Model):
     retained_by: list[str] | None = None
     """The places that still had data of the user then: `evidence` of a case, or `events` that
     wait for a webhook or a feed."""
+    cases: list[CaseName] | None = None
+    """The cases that retain data, up to 16 of them."""
 
 
 class Error(Model):
@@ -1712,6 +1814,15 @@ class IssueTokenBody(Model):
     """The app's name for the device. Without a name the device is temporary."""
 
 
+class IssueViewerTokenBody(Model):
+    """Issues a read-only token for anonymous viewers of watchable rooms."""
+
+    rooms: list[str]
+    """The rooms that its holders may watch, at most 16."""
+    seconds: int | None = None
+    """How long the token is valid, at most a day. The default is an hour."""
+
+
 class KeyLog(Model):
     """One page of the commits of a conversation. The members of a room get the commits that were
     made during their stays."""
@@ -1797,6 +1908,17 @@ class LinkList(Model):
 
     room: str
     links: list[Link]
+
+
+class LiveCleared(Model):
+    """Remove the messages of this user from the screen of a live room."""
+
+    conversation: str
+    user_id: str
+    since: int
+    """Only messages from this time on."""
+    until: int
+    """Only messages up to this time."""
 
 
 class Location(Model):
@@ -1905,7 +2027,7 @@ class MarkReadBody(Model):
     """Marks all messages up to the given seq as read."""
 
     seq: int
-    """The seq of the message, which is its number in the conversation."""
+    """The seq of the last message that the user has read."""
 
 
 class Member(Model):
@@ -1966,6 +2088,18 @@ class MemberBannedEvent(Model):
     """The time at which the event happened."""
     type: Literal["member.banned"]
     data: RoomLogData
+
+
+class MemberChanges(Model):
+    """Members of a watched room have come, gone, or got another role."""
+
+    conversation: str
+    members: list[Member]
+    """The new and the changed members, without their cursors and mutes."""
+    left: list[str]
+    """The ids of the users who are no longer members."""
+    total: int
+    """The number of members."""
 
 
 class MemberInvitedEvent(Model):
@@ -2408,6 +2542,8 @@ class PeoplePage(Model):
     people: list[Profile]
     incomplete: bool | None = None
     """A search in a directory may have further hits. More letters or words find them."""
+    closed: list[str] | None = None
+    """In a push: the users whose accounts were closed. The client forgets their profiles."""
 
 
 class Piece(Model):
@@ -2542,6 +2678,9 @@ class Profile(Model):
     """The app's own JSON object about the user, which backends write."""
     can: list[str] | None = None
     """The rights that the user has. Only one's own profile shows them."""
+    avatar_trusted: bool | None = None
+    """A backend has set the avatar. Without this, a client should load its URL only with the
+    app's consent, because the host sees each reader."""
     avatar_url: str | None = None
     """The address at which the node serves the picture that the user has uploaded."""
 
@@ -2709,6 +2848,12 @@ class PutRoomTypeBody(Model):
     """Replies stand and count only in their thread, unless they have `also_in_room`."""
     push_every_message: bool | None = None
     """Every message causes push notifications, also in a room of more than 256 members."""
+    watcher_role: str | None = None
+    """One of `roles`. With it, non-members may watch the open rooms of this type, and have those
+    permissions of the role that let them write, react and see the members."""
+    preset: str | None = None
+    """Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`.
+    The other fields override them, and a role replaces the preset's role of the same name."""
 
 
 class PutRosterBody(Model):
@@ -2726,14 +2871,29 @@ class PutRosterBody(Model):
     directory: str | None = None
 
 
+class PutSettingsBody(Model):
+    """Changes the given settings of the whole app."""
+
+    registration: Registration | None = None
+    """With `closed`, only backends, operators and JWTs create accounts."""
+    directory: str | None = None
+    """The directory of new users and rooms outside of tenants. Users who register get none."""
+    room_type: str | None = None
+    """The type of new rooms that are created without one."""
+    presence: Visibility | None = None
+    """The visibility of new users' presence, until they change it."""
+    search: bool | None = None
+    """Turns on the search for messages, and indexes the earlier ones."""
+
+
 class PutTenantBody(Model):
-    """Creates, suspends or resumes a tenant, or schedules its deletion."""
+    """Creates, suspends or resumes a tenant."""
 
     suspended: bool | None = None
     """The tenant's users and bound keys are disconnected, and cannot log in."""
     delete_after_days: int | None = None
-    """Suspends the tenant, and deletes it so many days from now. A request without it cancels
-    that."""
+    """Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A
+    request without it cancels that."""
 
 
 class PutUserBody(Model):
@@ -2744,6 +2904,8 @@ class PutUserBody(Model):
     avatar: str | None = None
     """The address of the user's picture. The form file:SHA256 names a file that the user has
     uploaded."""
+    avatar_from_user: bool | None = None
+    """The user chose this avatar, so the profile does not get `avatar_trusted`."""
     locked: bool | None = None
     """A locked user cannot log in. This field does not change a lock that an operator has set."""
     confined: bool | None = None
@@ -2759,6 +2921,9 @@ class PutUserBody(Model):
     shortens no other lock, and only an operator lifts it."""
     rights: str | None = None
     """The name of the user's profile of rights, or an empty text for the default one."""
+    moderator: bool | None = None
+    """The user moderates all watchable rooms of their tenant, or without a tenant those that
+    have none."""
 
 
 class QuietHours(Model):
@@ -2814,6 +2979,19 @@ class Reactor(Model):
     with_: list[str]
     chosen: list[int] | None = None
     """The positions of the options for which the user has voted."""
+
+
+class ReadCounts(Model):
+    """The part of a row of the list that changes when the user reads. A field that is left out
+    is 0."""
+
+    conversation: str
+    head: int
+    """The counts are those of the row with this `head`."""
+    read: int
+    unread: int | None = None
+    mentions: int | None = None
+    unread_from: int | None = None
 
 
 class ReadersPage(Model):
@@ -3304,6 +3482,14 @@ class Room(Model):
     limited: list[str] | None = None
     """The features that the room's size limits now: push, notices, rings, readers, typing or
     receipts. Only `get_room` has this field."""
+    members: int | None = None
+    """The number of members. Only `get_room` and `browse_rooms` give it."""
+    watchable: bool | None = None
+    """Non-members may watch the room. Only `get_room` and `browse_rooms` give it."""
+    viewers: int | None = None
+    """The approximate number of connections that watch the room. Only `get_room` gives it."""
+    sort_time: int | None = None
+    """The time by which `query_rooms` orders the room: that of its last message."""
     picture_url: str | None = None
     """The address at which the node serves the picture."""
 
@@ -3502,6 +3688,15 @@ class RoomType(Model):
     """Replies stand and count only in their thread, unless they have `also_in_room`."""
     push_every_message: bool | None = None
     """Every message causes push notifications, also in a room of more than 256 members."""
+    watcher_role: str | None = None
+    """One of `roles`. With it, non-members may watch the open rooms of this type, and have those
+    permissions of the role that let them write, react and see the members."""
+    preset: str | None = None
+    """Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`.
+    The other fields override them, and a role replaces the preset's role of the same name."""
+    without: list[str] | None = None
+    """The names of the preset's fields that are turned off, such as `threads_apart`. Over HTTP,
+    the value false or an empty text does the same."""
 
 
 class RoomsPage(Model):
@@ -3561,6 +3756,13 @@ class ScheduleMessageBody(Model):
     poll: PollInput | None = None
     also_in_room: bool | None = None
     """The reply also stands in the timeline of a room whose type keeps threads apart."""
+
+
+class ScheduleTenantDeletionBody(Model):
+    """Suspends a tenant, and deletes it after some days; a repeat keeps the date."""
+
+    after_days: int
+    """The deletion begins so many days from now. Another number than before sets a new date."""
 
 
 class Scheduled(Model):
@@ -3862,6 +4064,7 @@ class ServerFrame(Model):
     user: User | None = None
     token: ShortToken | None = None
     people: PeoplePage | None = None
+    """The node also pushes this to a device that has logged in with `profiles`."""
     imported: Imported | None = None
     exported: Exported | None = None
     batches: BatchesPage | None = None
@@ -3895,6 +4098,20 @@ class ServerFrame(Model):
     user_export: UserExport | None = None
     erasure: Erasure | None = None
     usage: Usage | None = None
+    counts: ReadCounts | None = None
+    """The node also pushes this to a device that has logged in with `compact`."""
+    deletion: Deletion | None = None
+    audit_records: AuditPage | None = None
+    watching: Watching | None = None
+    """The node also pushes this after it has checked a watch again. Changes of the members may
+    have been missed then."""
+    watched: Watched | None = None
+    watch_gap: WatchGap | None = None
+    watch_ended: WatchEnded | None = None
+    viewers: Viewers | None = None
+    member_changes: MemberChanges | None = None
+    live_cleared: LiveCleared | None = None
+    settings: AppSettings | None = None
 
 
 class Session(Model):
@@ -3946,6 +4163,8 @@ class SetPushBody(Model):
     """FCM sends data messages to this Android device, and the app shows the notifications
     itself."""
     words: PushWordsInput | None = None
+    thread_mentions: bool | None = None
+    """The badge of this device also counts mentions in thread-only replies."""
 
 
 class SetQuietHoursBody(Model):
@@ -4295,6 +4514,51 @@ class Upload(Model):
     """The size of the file in bytes."""
 
 
+class UpsertRoomBody(Model):
+    """Creates the managed room with the app's key, or updates the given settings."""
+
+    members: list[str] | None = None
+    """The names of the users to add. The creator is a member too, unless the room is managed."""
+    type: str | None = None
+    """The name of the room's type. Only backends give one."""
+    title: str | None = None
+    directory: str | None = None
+    """The directory in which the room is listed, unless its access is `closed`. This field needs
+    an API key."""
+    history: HistoryAccess | None = None
+    announcement: str | None = None
+    """A text that all members see. An empty text removes the announcement."""
+    quiet: bool | None = None
+    """In a quiet room only admins may write."""
+    keep: RetentionInput | None = None
+    """The room's retention. The operator's retention applies too, and may delete messages
+    sooner."""
+    inviters: Role | None = None
+    """The lowest role that may invite."""
+    slow: int | None = None
+    """The number of seconds that a member must wait between two messages."""
+    newcomers: int | None = None
+    """The number of seconds that a new member must wait before writing."""
+    members_mention_all: bool | None = None
+    """Every member may send with `mention_all`, and not only admins."""
+    data: dict[str, Any] | None = None
+    """The app's own JSON object of up to 2 KiB, which current members can read. This field needs
+    an API key."""
+    tags: list[str] | None = None
+    """The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field
+    needs an API key."""
+    sealable: bool | None = None
+    """Any member may seal the managed room. This field needs an API key."""
+    picture: str | None = None
+    """A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture."""
+    access: Access | None = None
+    live: bool | None = None
+    """A live room stores no messages. Members who are online get them, or are told how many they
+    missed."""
+    sealed: bool | None = None
+    """The room is sealed from its first message. It cannot be live or have shared history."""
+
+
 class Usage(Model):
     """A tenant's usage in one month."""
 
@@ -4362,6 +4626,10 @@ class User(Model):
     """A backend has locked the account."""
     max_users: int | None = None
     """The tenant's quota of users, if it has one. Concurrent requests can exceed it."""
+    deactivated: bool | None = None
+    """A backend has deactivated the account."""
+    moderator: bool | None = None
+    """The user moderates the watchable rooms of their tenant."""
     avatar_url: str | None = None
     """The address at which the node serves the picture that the user has uploaded."""
 
@@ -4505,6 +4773,13 @@ class VersionsPage(Model):
     framed ServerFrame."""
 
 
+class Viewers(Model):
+    """The approximate number of connections that watch a room has changed."""
+
+    conversation: str
+    count: int
+
+
 class VoteBody(Model):
     """Replaces your vote in a poll."""
 
@@ -4527,6 +4802,51 @@ class VoteData(Model):
     options: list[int] | None = None
     """The indexes of the chosen options; empty for a withdrawal. It is missing without content."""
     room: RoomContext | None = None
+
+
+class WatchEnded(Model):
+    """The user may no longer watch the room."""
+
+    conversation: str
+    error: Error
+    """The error with which the node would refuse a new `watch`."""
+
+
+class WatchGap(Model):
+    """A watcher has missed these records, which may include edits and recalls of earlier
+    messages."""
+
+    conversation: str
+    from_: int
+    to: int
+
+
+class Watched(Model):
+    """New records of a room that a non-member watches. Do not acknowledge them."""
+
+    conversation: str
+    messages: list[Message]
+    """Oldest first. Events about members are left out, so seqs may be skipped."""
+    people: list[Profile] | None = None
+    """The profiles of their senders."""
+
+
+class Watching(Model):
+    """The state of a watch."""
+
+    conversation: str
+    head: int
+    """The records after this seq come as `watched`."""
+    first: int
+    """The lowest seq that a non-member may read from the history while the watch lasts."""
+    member: bool
+    """The user is a member, so the records come as ordinary messages and not as `watched`."""
+    viewers: int
+    """The approximate number of connections that watch the room."""
+    members: int
+    """The number of members."""
+    can: list[str]
+    """The permissions that the user has in the room."""
 
 
 class Way(Model):

@@ -41,7 +41,7 @@ def _file_folder(options: argparse.Namespace) -> FileFolder | None:
 def _lines(options: argparse.Namespace, attachments: Attachments,
            left_out: LeftOut) -> Iterator[Object]:
     if options.service == "slack":
-        yield from _slack.convert(options.export, attachments, left_out)
+        yield from _slack.convert(options.export, options.open, attachments, left_out)
         return
     with contextlib.closing(Spool(left_out)) as spool:
         reader = (Stream(spool, left_out, options.team, options.open, options.emoji)
@@ -61,6 +61,7 @@ def _convert(options: argparse.Namespace) -> int:
         for line in _lines(options, attachments, left_out):
             print(json.dumps(line))
         sys.stdout.flush()
+        attachments.finish()
     except (ExportError, *READ_ERRORS) as wrong:
         sys.exit(f"cannot convert the export: {wrong}")
     except sqlite3.Error as wrong:

@@ -40,12 +40,17 @@ class Attachments:
         return filled({"path": path, "name": file.name, "width": file.width, "height": file.height,
                        "type": file.type or served or file.guessed_type})
 
+    def finish(self) -> None:
+        if self._folder:
+            self._folder.create_if_possible()
+
     def advice(self) -> Iterator[str]:
         """Yields the lines that follow the summary."""
         if folder := self._folder:
             yield (f"files: {folder.downloaded} downloaded, {folder.reused} already there, "
                    f"{self.failures} failed")
-            yield f"import these lines with --files {shlex.quote(str(folder.folder))}"
+            if folder.downloaded or folder.reused:
+                yield f"import these lines with --files {shlex.quote(str(folder.folder))}"
         elif self._left_out[ONLY_LINKS]:
             hosts = ", ".join(f"{x} ({n})" for x, n in self._hosts.most_common(_HOSTS_SHOWN))
             yield ("warning: links to files expire, Stream's after 14 days, or need a login; "

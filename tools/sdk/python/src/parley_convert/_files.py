@@ -4,6 +4,7 @@ import contextlib
 import gzip
 import io
 import json
+import os
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator
@@ -13,6 +14,7 @@ from typing import IO, cast
 from ._fitting import LeftOut
 from ._json_walk import Entry, JsonWalk
 from ._shapes import ExportError
+from ._unread import is_litter, unread_parts
 
 # zipfile raises a RuntimeError for encrypted files and unknown methods of compression.
 READ_ERRORS = (OSError, EOFError, UnicodeError, RuntimeError, zipfile.BadZipFile, zlib.error)
@@ -33,19 +35,34 @@ def objects_in(paths: Iterable[Path], left_out: LeftOut) -> _Objects:
     for path in paths:
         files = [path]
         if path.is_dir():
-            names = (str(x.relative_to(path)) for x in path.rglob("*") if not x.is_dir())
+            names = _names_in(path, left_out)
             files = [path / x for x in _exports_among(names, str(path), left_out)]
         for file in files:
             with reading(file), file.open("rb") as content:
                 yield from _objects(content, str(file), left_out)
 
 
+def _names_in(top: Path, left_out: LeftOut) -> Iterator[str]:
+    def skip(folder: object, reason: str) -> None:
+        left_out[reason] += 1
+        left_out.unread.append(f"{folder}/")
+
+    for at, folders, files in os.walk(
+            top, onerror=lambda wrong: skip(wrong.filename, "folders that cannot be listed")):
+        for link in filter(Path.is_symlink, (Path(at, x) for x in folders)):
+            skip(link, "links to folders")
+        yield from (Path(at, x).relative_to(top).as_posix() for x in files)
+
+
 def _exports_among(names: Iterable[str], folder: str, left_out: LeftOut) -> list[str]:
-    shown = sorted(x for x in names if not PurePath(x).name.startswith("."))
+    found = sorted(x for x in names if not is_litter(x))
+    shown = [x for x in found if not PurePath(x).name.startswith(".")]
     exports = [x for x in shown if x.lower().endswith(_SUFFIXES)]
     if not exports:
         raise ExportError(f"{folder} has no JSON file; ask for the export as JSON, not as CSV")
     left_out[f"files in {folder} that are not JSON"] += len(shown) - len(exports)
+    left_out[f"hidden files in {folder}"] += len(found) - len(shown)
+    left_out.unread += unread_parts(folder, set(found).difference(exports), exports)
     return exports
 
 
@@ -53,9 +70,13 @@ def _objects(content: IO[bytes], name: str, left_out: LeftOut) -> _Objects:
     start = cast(io.BufferedReader, content).peek(4)[:4]
     if start.startswith(b"PK"):
         with zipfile.ZipFile(content) as archive:
-            names = (x.filename for x in archive.infolist() if not x.is_dir())
-            for inner in _exports_among(names, name, left_out):
-                with reading(f"{name}/{inner}"), archive.open(inner) as file:
+            packed: dict[str, list[zipfile.ZipInfo]] = {}  # An archive may repeat a name.
+            for x in archive.infolist():
+                if not x.is_dir():
+                    packed.setdefault(x.filename, []).append(x)
+            for entry in (y for x in _exports_among(packed, name, left_out) for y in packed[x]):
+                inner = entry.filename
+                with reading(f"{name}/{inner}"), archive.open(entry) as file:
                     yield from _objects(file, f"{name}/{inner}", left_out)
     elif start.startswith(b"\x1f\x8b"):
         with gzip.open(content) as unpacked:

@@ -14,9 +14,15 @@ _INVISIBLE = re.compile("[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u20
 class LeftOut(Counter[str]):
     """Counts by reason."""
 
+    def __init__(self) -> None:
+        super().__init__()
+        self.unread: list[str] = []
+        """The files and folders that were counted as a whole."""
+
     def summary(self) -> str:
         counts = [f"{count:8} {reason}" for reason, count in self.most_common() if count]
-        return "\n".join(["left out:", *counts]) if counts else "left out: nothing"
+        names = (f"not read: {x}" for x in self.unread)
+        return "\n".join(["left out:", *counts, *names]) if counts else "left out: nothing"
 
 
 def cut(text: str, most: int) -> str:

@@ -33,6 +33,8 @@ class LinkedFile:
     type: str = ""
     width: int = 0
     height: int = 0
+    is_canvas: bool = False
+    """Slack serves such a document as HTML."""
 
     @property
     def address(self) -> str:

@@ -52,8 +52,13 @@ def _parser(about: str | None) -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(prog="parley-convert", description=about)
     parser.set_defaults(team="", settings=None, files=None, download_from=[], download_headers=None)
     services = parser.add_subparsers(dest="service", required=True)
-    slack = services.add_parser("slack", help="the export of a workspace", description=about)
-    slack.add_argument("export", type=Path, help="the zip file, or the folder with users.json")
+    slack = services.add_parser("slack", help="the export of a workspace or an Enterprise Grid",
+                                description=about)
+    slack.add_argument("export", type=Path,
+                       help="the zip file, or the folder with users.json or org_users.json")
+    slack.add_argument("--open", action="append", default=[], metavar="WORKSPACE",
+                       help="let all users of an Enterprise Grid join the public channels in "
+                            "teams/WORKSPACE; may be repeated")
     stream = services.add_parser("stream", help="exports of channels", description=about)
     sendbird = services.add_parser("sendbird", help="exports of users, channels and messages",
                                    description=about)

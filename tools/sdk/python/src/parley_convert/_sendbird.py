@@ -20,6 +20,7 @@ from ._shapes import (
     text,
 )
 from ._spool import Spool
+from ._unread import unknown_records
 
 # `is_active` and `is_discoverable` have no shape, because false differs from a missing field.
 _USER: Fields = {"user_id!": identifier, "nickname": text, "name": text, "profile_url": text,
@@ -44,6 +45,12 @@ _CUSTOM = ("custom_type", "data", "metadata", "sorted_metaarray", "translations"
 _OF_MEMBERS = frozenset({
     *_MEMBER, *_CUSTOM, "user_id", "is_active", "push_enabled", "push_trigger_option", "is_online",
     "last_seen_at", "delivered_ts", "require_auth_for_profile_image"})
+# The lists and objects in a record that are converted, or repeat other records.
+_OF_USERS = frozenset(_CUSTOM)
+_OF_CHANNELS = frozenset({*_CHANNEL, *_CUSTOM, "channel", "created_by", "delivery_receipt",
+                          "last_message"})
+_OF_MESSAGES = frozenset({*_MESSAGE, *_CUSTOM, "parent_message_info", "thread_info"})
+_USER_LISTS = ("users", "active_users", "deactivated_users")
 
 _ADMIN = User("sendbird-admin", "Admin", locked_until=FOREVER)
 _IN_MESSAGE, _IN_CHANNEL, _IN_USERS = range(3)  # A message may have an earlier profile.
@@ -103,6 +110,9 @@ class Sendbird:
                 self._spool.add_channel(self._channel(value, name, at))
             elif name == "users" or name.endswith("_users"):
                 self._user(shaped(value, _USER, at), _IN_USERS)
+                self._left_out.update(unknown_records(value, _OF_USERS, "users"))
+                reason = f"entries of the unknown field {name!r}, of which only the accounts stay"
+                self._left_out[reason] += name not in _USER_LISTS
             else:
                 self._left_out[f"entries of the unknown field {name!r}"] += 1
                 has_unknown = True
@@ -120,6 +130,7 @@ class Sendbird:
 
     def _channel(self, given: Object, list_name: str, place: str) -> Channel:
         x = shaped(given, _CHANNEL, place)
+        self._left_out.update(unknown_records(x, _OF_CHANNELS, "channels"))
         channel = Channel(
             x["channel_url"], x.get("name", ""), x.get("created_at", 0), custom_fields(x, _CUSTOM),
             x.get("member_count", 0), is_distinct="is_distinct" in x,
@@ -148,7 +159,7 @@ class Sendbird:
         return channel
 
     def _message(self, x: Object) -> Message:
-        losses: list[str] = []
+        losses = unknown_records(x, _OF_MESSAGES, "messages")
         withheld = _why_withheld(x)
         sender = (self._user(x["user"], _IN_MESSAGE) if "user" in x
                   else "" if withheld else self._spool.add_user(_ADMIN))

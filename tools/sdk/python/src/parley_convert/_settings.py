@@ -38,6 +38,8 @@ def _load(path: Path) -> list[Object]:
     result = []
     with reading(path), path.open(encoding="utf-8") as file:
         for number, line in enumerate(file, 1):
+            if not line.strip():
+                continue
             try:
                 result.append(shaped(json.loads(line), _LINE, f"{path}, line {number}"))
             except ValueError:

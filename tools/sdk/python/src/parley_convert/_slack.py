@@ -1,9 +1,8 @@
 """Converts Slack's export. One conversation at a time is in memory."""
 
 import re
-import unicodedata
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from decimal import Decimal
 from pathlib import Path
 
@@ -11,28 +10,34 @@ from . import _limits as limits
 from ._attachments import Attachments
 from ._fitting import Fitter, LeftOut, display_name, filled
 from ._shapes import ExportError, Object
-from ._slack_files import CONVERSATION, ENTRY, USER, Folder, load, open_export
+from ._slack_files import ENTRY, OF_CONVERSATIONS, OF_MESSAGES, Export, Folder, open_export
+from ._slack_layout import Conversation, Layout
 from ._slack_text import Writer, files_of, with_spans
+from ._unread import unknown_records
 
-KINDS = ("channels", "groups", "mpims", "dms")
+# The replies that Slack also shows in the channel. Older exports have the second name.
+BROADCASTS = ("thread_broadcast", "reply_broadcast")
 # The subtypes that nobody wrote, and those that record edits. All others are messages.
 EVENT = re.compile(r"(channel|group|app_conversation)_\w+|(un)?pinned_item|message_\w+"
                    r"|bot_(add|remove|enable|disable)")
 
 
-def convert(path: Path, attachments: Attachments, left_out: LeftOut) -> Iterator[Object]:
+def convert(path: Path, open_workspaces: Collection[str], attachments: Attachments,
+            left_out: LeftOut) -> Iterator[Object]:
     with open_export(path) as export:
-        yield from Converter(export, attachments, left_out).lines()
-
-
-def composed(name: str) -> str:
-    """macOS and some zip programs decompose the accents in the names of folders."""
-    return unicodedata.normalize("NFC", name)
+        yield from Converter(export, Layout(export, open_workspaces), attachments, left_out).lines()
+        export.name_unread(left_out)
 
 
 def is_deleted(message: Object) -> bool:
     """Slack keeps such a note in the place of a thread's root."""
     return message.get("subtype") == "tombstone"
+
+
+def recency(message: Object) -> tuple[bool, str]:
+    """Orders the copies that several workspaces have of a message."""
+    edit = message.get("edited")
+    return is_deleted(message), str(edit.get("ts", "0")) if isinstance(edit, dict) else ""
 
 
 def name_of(user: Object) -> str:
@@ -62,40 +67,32 @@ def last_members(entries: list[Object], creator: str | None) -> list[str]:
 
 
 class Converter:
-    def __init__(self, export: Folder, attachments: Attachments, left_out: LeftOut) -> None:
+    def __init__(self, export: Export, layout: Layout, attachments: Attachments,
+                 left_out: LeftOut) -> None:
         self.export = export
+        self.layout = layout
         self.names: dict[str, str] = {}  # The users who have a line, by their ids.
         self.bots: dict[str, str] = {}  # The names of integrations, by the ids of their bots.
-        self.guests: set[str] = set()
         self.left_out = left_out
         self.fit = Fitter(left_out)
-        self.conversations = [(x, kind) for kind in KINDS
-                              for x in load(export, f"{kind}.json", CONVERSATION)]
-        self.unread_folders = {composed(x.name): x for x in export.iterdir() if x.is_dir()}
-        channels = {x["id"]: x["name"] for x, _ in self.conversations if x.get("name")}
+        channels = {key: x.about["name"] for key, x in layout.conversations.items()
+                    if x.about.get("name")}
         self.writer = Writer(self.names, channels, attachments, self.left_out)
 
     def lines(self) -> Iterator[Object]:
-        for name in ("users.json", "org_users.json"):
-            for user in load(self.export, name, USER):
-                yield from self.user(user)
-        ids = set()
-        for about, kind in self.conversations:
-            if about["id"] in ids:
-                raise ExportError(f"{about['place']} has the id of an earlier conversation")
-            ids.add(about["id"])
-            yield from self.conversation(about, kind)
-        for name, folder in sorted(self.unread_folders.items()):
+        for user in self.layout.users.values():
+            yield from self.user(user)
+        for conversation in self.layout.conversations.values():
+            yield from self.conversation(conversation)
+        for name, folder in self.layout.strays().items():
             reason = f"messages in the folder {name}, which belongs to no conversation"
-            self.left_out[reason] += len(self.entries_in(folder))
+            self.left_out[reason] += len(self.entries_in([folder]))
 
     def user(self, user: Object) -> Iterator[Object]:
         """Yields nothing for a known one. Bots and some authors are not in users.json."""
         if user["id"] in self.names:
             return
         self.names[user["id"]] = name_of(user)
-        if any(map(user.get, ("is_restricted", "is_ultra_restricted", "is_stranger"))):
-            self.guests.add(user["id"])
         avatar = (user.get("profile") or {}).get("image_192") or ""
         yield self.fit.user(user["id"], name_of(user), avatar, bool(user.get("deleted")))
 
@@ -107,11 +104,18 @@ class Converter:
         if user == x.get("bot_id") and x.get("username") not in (None, "", self.names[user]):
             self.left_out["further names under which a bot wrote"] += 1
 
-    def entries_in(self, folder: Folder) -> list[Object]:
+    def entries_in(self, folders: list[Folder]) -> list[Object]:
         """Returns them oldest first. `ts` is both the time and the id of a message."""
-        days = sorted(x.name for x in folder.iterdir() if re.fullmatch(r"[\d-]{10}\.json", x.name))
         found: dict[str, Object] = {}
-        for x in (x for day in days for x in load(folder, day, ENTRY)):
+        for folder in folders:
+            for key, x in self.entries_by_time(folder).items():
+                self.left_out["further copies of messages"] += key in found and key == x["ts"]
+                found[key] = max(found.get(key, x), x, key=recency)
+        return sorted(found.values(), key=lambda x: Decimal(x["ts"]))
+
+    def entries_by_time(self, folder: Folder) -> dict[str, Object]:
+        found: dict[str, Object] = {}
+        for x in (x for y in self.export.days(folder) for x in self.export.load(folder, y, ENTRY)):
             if not x.get("ts"):
                 self.left_out["entries without a time"] += 1
             elif EVENT.fullmatch(x.get("subtype") or ""):
@@ -120,15 +124,27 @@ class Converter:
             else:
                 self.left_out["earlier copies of messages"] += x["ts"] in found
                 found[x["ts"]] = x
-        return sorted(found.values(), key=lambda x: Decimal(x["ts"]))
+        return found
 
-    def entries_of(self, about: Object) -> list[Object]:
-        for name in (about.get("name") or "", about["id"]):
-            if folder := self.unread_folders.pop(composed(name), None):
-                return self.entries_in(folder)
-        name = about.get("name") or about["id"]
-        self.left_out[f"folder that the export lacks, so that {name} has no messages"] += 1
-        return []
+    def entries_of(self, x: Conversation) -> list[Object]:
+        name = self.layout.title(x) or x.about["id"]
+        reason = f"folder that the export lacks, so that {name} has no messages"
+        self.left_out[reason] += not x.folders
+        return self.entries_in(x.folders)
+
+    def kind_of(self, x: Conversation) -> str:
+        """All users can join an open room, so some public channels become private."""
+        if x.kind != "channels":
+            return x.kind
+        if self.layout.has_outsiders(x):
+            reason = (f"public access to channels of the workspace {', '.join(x.workspaces)}, "
+                      "which --open gives to all users")
+        elif len(self.layout.guests - {*x.about.get("members", [])}) > limits.OUTSIDERS_PER_ROOM:
+            reason = "public access to channels with more guests to ban than a room allows"
+        else:
+            return x.kind
+        self.left_out[reason] += 1
+        return "groups"
 
     def messages_among(self, entries: list[Object]) -> list[Object]:
         messages = []
@@ -141,10 +157,10 @@ class Converter:
                 messages.append(x)
         return messages
 
-    def conversation(self, about: Object, kind: str) -> Iterator[Object]:
-        if kind == "channels" and about.get("is_private"):  # Some tools list all channels there.
-            kind = "groups"
-        entries = self.entries_of(about)
+    def conversation(self, listed: Conversation) -> Iterator[Object]:
+        about, kind = listed.about | {"name": self.layout.title(listed)}, self.kind_of(listed)
+        self.left_out.update(unknown_records(about, OF_CONVERSATIONS, "conversations"))
+        entries = self.entries_of(listed)
         messages = self.messages_among(entries)
         members = list(dict.fromkeys(about.get("members") or []))
         if about.get("is_archived") and kind != "channels" and not members:
@@ -179,7 +195,7 @@ class Converter:
             role = "admin" if is_admin else "member"
             yield {"type": "member", "user": f"id:{user}", "role": role}
         if head.get("access") == "open":  # In Slack a guest cannot join a public channel.
-            for user in sorted(self.guests.difference(members)):
+            for user in sorted(self.layout.guests.difference(members)):
                 yield {"type": "ban", "user": f"id:{user}", "reason": "a guest in Slack"}
 
     def room(self, about: Object, kind: str, members: list[str]) -> Object:
@@ -240,6 +256,10 @@ class Converter:
         except (AttributeError, TypeError, OverflowError) as wrong:  # Blocks have no fixed shape.
             raise ExportError(
                 f"{x['place']} has a wrong block, attachment or file: {wrong}") from None
+        self.left_out.update(unknown_records(x, OF_MESSAGES, "messages"))
+        if not text and not files and x.get("type") not in (None, "message"):
+            self.left_out[f"entries of the unknown type {x['type']!r}"] += 1
+            return
         if not text and not files:
             self.left_out["messages without content, with their reactions and pins"] += 1
             return
@@ -254,6 +274,7 @@ class Converter:
         for part in self.fit.parts(text, (y["user"] for y in spans), spans, files):
             if is_reply:
                 first |= {"reply_to": roots[thread]} | self.fit.reply(roots[thread], replies)
+                first["apart"] = "thread" in first and x.get("subtype") not in BROADCASTS
             yield {"type": "message", "sender": f"id:{sender_of(x)}", "time": x["ts"],
                    **filled(part | first)}
             first = {}

@@ -66,8 +66,11 @@ def linked(file: Object, line: str, caption: str) -> LinkedFile | None:
     if not isinstance(url, str) or file.get("is_external"):
         return None
     name = file.get("name") or file.get("title") or ""
-    return LinkedFile(url.encode(errors="replace").decode(), name, line, caption,
-                      media_type(file.get("mimetype")), pixels(file.get("original_w")),
+    url, kind = url.encode(errors="replace").decode(), media_type(file.get("mimetype"))
+    if kind == "application/vnd.slack-docs":
+        return LinkedFile(url, f"{name or 'canvas'}.html", line, caption, "text/html",
+                          is_canvas=True)
+    return LinkedFile(url, name, line, caption, kind, pixels(file.get("original_w")),
                       pixels(file.get("original_h")))
 
 

@@ -135,6 +135,8 @@ class Stream:
         for y in members:
             if user := self._user_of(y):
                 channel.add(user, self._member(y, reads.get(user, 0), channel.is_quiet))
+            else:
+                self._left_out["members without a user"] += 1
         channel.lists_all_members = len(channel.members) >= channel.member_count
         return channel
 

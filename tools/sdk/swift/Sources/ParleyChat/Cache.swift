@@ -3,7 +3,11 @@
 final class Cache: Live {
     let rows: Rows
     let people: People
+    let media: MediaCache
     private(set) lazy var list = ConversationList(session, self)
+    private(set) lazy var watchedRooms = WatchedRooms(session, self)
+    /// The store may have profiles of users whom nothing names any more.
+    var hasLostNames = false
 
     private let session: Session
     private let outbox: Outbox
@@ -13,9 +17,11 @@ final class Cache: Live {
     private var loginTime = 0
     private var backlogEndsAt = 0  // Until then the node is taken to be pushing what the device has missed.
 
-    init(_ session: Session, _ rows: Rows, _ outbox: Outbox, maxSize: Int) {
+    init(_ session: Session, _ rows: Rows, _ outbox: Outbox, _ disk: DiskCache, maxSize: Int) {
         (self.session, self.rows, self.outbox, self.maxSize) = (session, rows, outbox, maxSize)
-        people = People(session, rows)
+        media = MediaCache(disk)
+        people = People(session, rows, media)
+        media.storedLinks = { [weak self] in self?.storedLinks(of: $0) ?? [] }
         for (id, extent) in rows.load(Key.cachedExtent, as: Extent.self) { add(id, extent) }
         rows.beforeCommit = { [weak self] in self?.save() }
         session.onLoggedOut = { [weak self] in self?.drop() }
@@ -34,7 +40,12 @@ final class Cache: Live {
 
     var isStale: Bool { list.isCurrent && !waiting.isEmpty }
 
-    func of(_ id: String) -> CachedConversation { all[id] ?? add(id, Extent()) }
+    func of(_ id: String) -> CachedConversation {
+        if let x = all[id] { return x }
+        let extent = Extent()
+        extent.isLeft = watchedRooms.isOnlyWatched(id)
+        return add(id, extent)
+    }
 
     /// Returns the last seq of a conversation that the list or a window may have shown.
     func head(of id: String) -> Int { max(list[id]?.head ?? 0, all[id]?.extent.head ?? 0) }
@@ -82,13 +93,17 @@ final class Cache: Live {
             if page.conversations.contains(where: { all[$0.conversation]?.hasReplies == true }) { list.doubt() }
         }
         if let x = frame.live { all[x.conversation]?.receiveLive(x) }
+        if let x = frame.liveCleared {
+            all[x.conversation]?.removeLive { $0.senderId == x.userId && x.since <= $0.time && $0.time <= x.until }
+        }
+        if let closed = frame.people?.closed { forgetClosed(closed) }
         if let x = frame.hidden { all[x.conversation]?.hide(x.seqs) }
         if let x = frame.sent { of(x.conversation).reach(x.seq) }
         if let x = frame.change { all[x.room]?.reach(x.seq) }
     }
 
     func receiveAnswered(_ entry: Entry, _ sent: Sent) {
-        list.receiveAnswered(entry, sent)
+        if !watchedRooms.isOnlyWatched(sent.conversation) { list.receiveAnswered(entry, sent) }
         of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 
@@ -113,16 +128,32 @@ final class Cache: Live {
     func remove(_ id: String) {
         if let x = all[id] {
             x.reset()
-            x.save()
+            save(x)
             unsaved[id] = nil
             if x.pagers.isEmpty { all[id] = nil }
         }
-        for prefix in [Key.cachedExtent, Key.cachedCan, Key.cachedMembers] { rows.delete(prefix + id) }
+        for prefix in [Key.cachedExtent, Key.cachedNames, Key.cachedCan, Key.cachedMembers] { rows.delete(prefix + id) }
+        media.noteChange(id)
+        hasLostNames = true
+    }
+
+    func forgetUnnamedPeople() {
+        save()
+        guard hasLostNames else { return }
+        hasLostNames = false
+        var names: Set = [session.me.user]
+        for x in all.values { names.formUnion(x.names) }
+        for row in list.all.values {
+            names.formUnion(row.last?.names ?? [])
+            if let partner = row.partner { names.insert(partner) }
+        }
+        people.keepOnly(names)
     }
 
     func drop() {
         list.clear()
         people.clear()
+        media.clear()
         for id in all.keys { remove(id) }
         rows.clear(Key.cache)
         session.changed.fire()
@@ -141,9 +172,27 @@ final class Cache: Live {
         while true {
             for x in all.values where session.hasPassed(x.extent.expires) { x.changed() }
             list.expire()
+            forgetUnnamedPeople()
             session.changed.fire()
             try await delay(Limits.expiryTick)
         }
+    }
+
+    /// The list's changes name the cached conversations that have changed, but omit those that the user has left.
+    private func forgetClosed(_ userIds: [String]) {
+        people.forgetClosed(userIds)
+        list.doubt()
+        for x in all.values where !x.pagers.isEmpty && x.names.contains(where: { userIds.contains(hex(userId($0))) }) {
+            x.removeLive { userIds.contains($0.senderId) }
+            x.invalidate()
+        }
+    }
+
+    private func storedLinks(of owner: String) -> [String] {
+        var links = all[owner]?.storedLinks ?? []
+        if let last = list[owner]?.last, !session.hasPassed(last.expiry) { links += last.links }
+        if let picture = list[owner]?.pictureUrl ?? people.avatar(of: owner) { links.append(picture) }
+        return links
     }
 
     /// Tells whether the list's changes may omit what was hidden or erased while the device was offline.
@@ -164,14 +213,20 @@ final class Cache: Live {
     }
 
     private func save() {
-        for x in unsaved.values { x.save() }
+        for x in unsaved.values { save(x) }
         if rows.cachedSize > maxSize {
             let filled = all.values.filter { $0.pagers.isEmpty && $0.extent.from <= $0.extent.head }
             for x in filled.sorted(by: { $0.extent.active < $1.extent.active }) where isCrowded {
                 x.evict()
-                x.save()
+                save(x)
             }
         }
         unsaved = [:]
+        media.deleteUnlinked()
+    }
+
+    private func save(_ x: CachedConversation) {
+        if x.save() { hasLostNames = true }
+        media.noteChange(x.id)
     }
 }

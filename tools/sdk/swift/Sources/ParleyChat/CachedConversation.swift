@@ -8,6 +8,8 @@ final class CachedConversation {
     private(set) var pagers: [Pager] = []
     /// The messages of a live room, while a window shows it.
     private(set) var live: [Message] = []
+    /// The watch of a non-member brings all records behind this seq, so the holes among them are no gaps.
+    var watchedAfter: Int?
 
     private let session: Session
     private let stored: StoredMessages
@@ -26,11 +28,19 @@ final class CachedConversation {
 
     var tail: Timeline { stored.tail }
     var pins: Timeline { stored.pins }
+    var storedLinks: [String] { stored.records.filter { !session.hasPassed($0.expiry) }.flatMap(\.links) }
+    /// The users whom the store or a window names.
+    var names: Set<String> { stored.names.union((pagers.flatMap { $0.timeline.records } + live).flatMap(\.names)) }
     var hasReplies: Bool { timelines.contains { $0.records.contains { $0.replyCount > 0 } } }
+
+    func replies(to root: Int) -> Timeline? { stored.threads.first { $0.thread == root } }
 
     func watch(_ pager: Pager, hasPins: Bool) {
         pagers.append(pager)
         reader.isUnchecked = true
+        if let root = pager.thread {
+            stored.threads = stored.threads.filter { $0.thread != root } + [replies(to: root) ?? newThread(root)]
+        }
         if hasPins && (!extent.keepsPins || extent.isLeft) { (extent.keepsPins, extent.needsPins) = (true, true) }
         changed()
     }
@@ -45,9 +55,28 @@ final class CachedConversation {
     // MARK: News
 
     func receive(_ record: Message) {
+        watchedAfter = nil
+        take(record)
+    }
+
+    /// Takes all that a non-member sees behind the seq `after`.
+    func receiveWatched(_ records: [Message], after: Int) {
+        watchedAfter = watchedAfter ?? after
+        for record in records { take(record) }
+    }
+
+    /// Treats the room like one that the user has left, of which the store gets nothing.
+    func beginWatch() {
+        (extent.isLeft, extent.needsPage) = (true, true)
+        invalidate()
+    }
+
+    func removeLive(where isGone: (Message) -> Bool) { live.removeAll(where: isGone) }
+
+    private func take(_ record: Message) {
         guard record.seq > extent.head else { return }
         if !reader.isBehind && extent.head > 0 { reader.gapClosesAt = steadyTime() + Limits.gapTimeout }
-        if early.count < Limits.maxCachedMessages { early[record.seq] = record }
+        if early.count < Limits.maxCachedMessages { early[record.seq] = record } else { watchedAfter = nil }
         if record.seq > extent.head + 1 && record.revision?.change == .recall { fold(record) }
         extent.wanted = max(extent.wanted, record.seq)
         extent.active = record.time
@@ -146,6 +175,7 @@ final class CachedConversation {
         reader.doubtPins()
         let end = max(tail.head, extent.wanted)
         if tail.from <= end { extent.doubted = end }
+        extent.staleThreads = Set(stored.threads.compactMap(\.thread))
         for pager in pagers { pager.doubt() }
         changed()
     }
@@ -153,6 +183,7 @@ final class CachedConversation {
     /// Drops messages and pins until a window asks for them.
     func evict() {
         tail.head = max(tail.head, extent.wanted)
+        stored.threads = stored.threads.filter { isShown($0) }
         empty()
         pins.remove { _ in true }
         (extent.answered, early) = ([], [:])
@@ -162,7 +193,7 @@ final class CachedConversation {
 
     /// Forgets all seqs, also in windows.
     func reset() {
-        (tail.head, extent.wanted) = (0, 0)
+        (tail.head, extent.wanted, watchedAfter) = (0, 0, nil)
         let keepsPins = extent.keepsPins
         evict()
         (extent.needsPage, extent.keepsPins, live) = (true, keepsPins, [])
@@ -172,10 +203,10 @@ final class CachedConversation {
 
     // MARK: Records
 
-    var timelines: [Timeline] { [tail, pins] + pagers.map { $0.timeline } }
+    var timelines: [Timeline] { [tail, pins] + stored.threads + pagers.map { $0.timeline } }
 
     /// The timelines that get new messages.
-    private var ends: [Timeline] { pagers.filter { $0.isAtEnd }.map { $0.timeline } + [tail] }
+    private var ends: [Timeline] { pagers.filter { $0.isAtEnd }.map { $0.timeline } + stored.threads + [tail] }
 
     private func everywhere(_ change: @escaping (Timeline) -> Void) {
         timelines.forEach(change)
@@ -186,7 +217,11 @@ final class CachedConversation {
 
     func advance() {
         early = early.filter { $0.key > tail.head }
-        while let next = early.removeValue(forKey: tail.head + 1) { append(next) }
+        for (seq, record) in early.sorted(by: { $0.key < $1.key }) {
+            guard seq == tail.head + 1 || tail.head >= watchedAfter ?? .max else { break }
+            early[seq] = nil
+            append(record)
+        }
         extent.answered = extent.answered.filter { $0.sent?.seq ?? 0 > tail.head }
         changed()
     }
@@ -224,9 +259,9 @@ final class CachedConversation {
     }
 
     func extend(_ older: Timeline) {
-        guard older.covers(tail.from - 1) else { return }
-        older.records(before: tail.from).forEach(tail.put)
-        tail.from = older.from
+        guard let newer = older.thread.map({ replies(to: $0) }) ?? tail, older.covers(newer.from - 1) else { return }
+        older.records(before: newer.from).forEach(newer.put)
+        newer.from = older.from
         changed()
     }
 
@@ -234,13 +269,38 @@ final class CachedConversation {
         reader.voidAnswers()
         tail.remove { _ in true }
         tail.from = tail.head + 1
-        (extent.outdated, extent.doubted) = ([], nil)
+        (extent.outdated, extent.doubted, extent.staleThreads) = ([], nil, [])
+        stored.threads = stored.threads.compactMap(\.thread).map { newThread($0) }
+    }
+
+    private func newThread(_ root: Int) -> Timeline {
+        extent.staleThreads.insert(root)
+        return Timeline(from: tail.head + 1, head: tail.head, thread: root)
+    }
+
+    private func isShown(_ replies: Timeline) -> Bool { pagers.contains { $0.thread == replies.thread } }
+
+    /// The threads that were shown last keep their replies.
+    private func limitThreads() {
+        var room = Limits.maxCachedMessages
+        for replies in stored.threads.reversed() {
+            let root = replies.thread ?? 0
+            replies.keepLast(room)
+            replies.expire(at: session.now())
+            room -= replies.records.count
+            if !replies.records.isEmpty || isShown(replies) || room > 0 && extent.staleThreads.contains(root) {
+                continue
+            }
+            stored.threads.removeAll { $0 === replies }
+            extent.staleThreads.remove(root)
+        }
     }
 
     /// Erases what has had its time, and lets the next commit call `save`.
     func changed() {
         tail.keepLast(Limits.maxCachedMessages)
         tail.expire(at: session.now())
+        limitThreads()
         pins.remove { $0.content == nil || session.hasPassed($0.expiry) }
         extent.answered.removeAll { session.hasPassed($0.sent?.expires) }
         extent.head = tail.head
@@ -248,5 +308,6 @@ final class CachedConversation {
         onChange(self)
     }
 
-    func save() { stored.save() }
+    /// Returns whether the store has lost a user's name.
+    func save() -> Bool { stored.save() }
 }

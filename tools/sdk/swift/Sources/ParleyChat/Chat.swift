@@ -18,6 +18,7 @@ public final class Chat: Listener {
     let marks: ReadMarks
     private let pushToken: PushToken
     let cache: Cache
+    let presences: Presences
     private let revoker: Logout
     let received = Broadcast<ServerFrame>()
     var typedAt: [String: Int] = [:]
@@ -36,6 +37,7 @@ public final class Chat: Listener {
             throw ParleyError.malformed("the node's URL must begin with https:// or http://, unlike \(url)")
         }
         try require("cacheSize", options.cacheSize, atLeast: 0)
+        try require("mediaCacheBytes", options.mediaCacheBytes, atLeast: 0)
         try require("maxBacklog", options.maxBacklog, atLeast: 0)
         let tasks = Tasks()
         let rows: Rows
@@ -65,7 +67,9 @@ public final class Chat: Listener {
         outbox = Outbox(session, rows, tasks, sealed, uploads)
         marks = ReadMarks(session, rows)
         pushToken = PushToken(session, rows)
-        cache = Cache(session, rows, outbox, maxSize: options.cacheSize)
+        let disk = DiskCache(uploadFolder, limit: options.mediaCacheBytes)
+        cache = Cache(session, rows, outbox, disk, maxSize: options.cacheSize)
+        presences = Presences(session)
         revoker = Logout(rows: rows, http: http)
     }
 
@@ -102,7 +106,10 @@ public final class Chat: Listener {
         _ = try await tasks.call { try await self.session.awaitOnline() }
     }
 
-    /// An app is away in the background. Coming back also tests the connection.
+    /// In the background the user is away, and the chat reconnects less often. Returning tests the connection.
+    public func setBackground(_ on: Bool) { setAway(on) }
+
+    /// The earlier name of `setBackground`.
     public func setAway(_ away: Bool) {
         session.setAway(away)
         tasks.spawn { await self.session.tellPresence() }
@@ -149,6 +156,7 @@ public final class Chat: Listener {
             try? await tasks.call { try await self.inbox.flush() }
             tasks.end(ParleyError(.closed, .closed, "the chat is closed"))
             await tasks.join()
+            cache.forgetUnnamedPeople()
             try await rows.commit()
             outbox.deleteUnusedCopies()
         }
@@ -162,11 +170,11 @@ public final class Chat: Listener {
     }
 
     private func start() throws {
-        let parts: [any Live] = [cache.list, cache, cache.people, marks, pushToken]
+        let parts: [any Live] = [cache.list, cache, cache.people, cache.watchedRooms, marks, pushToken, presences]
         try requireOpen()  // A part may have found a damaged row.
         outbox.deleteUnusedCopies()
         outbox.onStored = { [weak self] entry, sent in
-            self?.inbox.fill(sent)
+            if self?.cache.watchedRooms.isOnlyWatched(sent.conversation) == false { self?.inbox.fill(sent) }
             self?.cache.receiveAnswered(entry, sent)
         }
         session.resume = { [weak inbox] in inbox?.resume() ?? [] }

@@ -10,6 +10,8 @@ public struct ChatOptions: Sendable {
     public var kind: DeviceKind?
     /// The greatest size of all cached messages, in bytes of JSON. Open windows may exceed it.
     public var cacheSize = Limits.defaultCacheSize
+    /// The greatest size of the files that `Chat.media` keeps on the disk. With 0 it keeps none.
+    public var mediaCacheBytes = 100_000_000
     /// The device skips what it has missed of a conversation if that is more records than this. With 0 it skips nothing.
     ///
     /// Windows read skipped messages from history, but `forEachRecord` and `forEachMessage` never get them.

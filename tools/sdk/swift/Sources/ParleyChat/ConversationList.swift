@@ -69,9 +69,10 @@ final class ConversationList: Live {
         if frame.session != nil || !session.isExact && needsRowUpdate(frame) { doubt() }
         if let page = frame.conversations, frame.id == nil { take(page) }
         if let row = frame.conversation, frame.id != nil { takeSettings(row) }
+        if let x = frame.counts { takeCounts(x) }
         if let x = frame.message { advance(x.conversation, [x], head: x.seq) }
         // The node does not push this device's own records.
-        if let x = frame.history {
+        if let x = frame.history, cache?.watchedRooms.isOnlyWatched(x.conversation) != true {
             // The message may have been deleted since the first answer.
             if answered[x.conversation]?.sent?.seq ?? 0 < x.first { answered[x.conversation] = nil }
             advance(x.conversation, x.messages, head: x.head)
@@ -84,6 +85,7 @@ final class ConversationList: Live {
     func refresh() async throws {
         try await changes.settle { while try await readChanges() {} }
         isCurrent = true
+        cache?.hasLostNames = true
         session.changed.fire()
         if changes.isRaised { try await delay(Limits.refreshPause) }
     }
@@ -115,7 +117,9 @@ final class ConversationList: Live {
 
     private func readPage(_ fields: JSON) async throws -> ConversationsPage {
         let previews = session.isExact ? true : nil
-        let asked = fields.with(["which": "all", "limit": Limits.page, "previews": previews])
+        let asked = fields.with([
+            "which": "all", "limit": Limits.page, "previews": previews, "compact": session.compact,
+        ])
         let page = ConversationsRequest.answer(in: try await session.request("conversations", asked))
         if page.tooOld == true { cache?.drop() }
         take(page)
@@ -149,6 +153,16 @@ final class ConversationList: Live {
         put(next)
     }
 
+    /// The counts hold only for their head. A later own message has left nothing to count.
+    private func takeCounts(_ x: ReadCounts) {
+        guard let known = all[x.conversation]?.with(["unread_from": x.unreadFrom]) else { return doubt() }
+        if known.head == x.head {
+            return put(known.with(["read": x.read, "unread": x.unread ?? 0, "mentions": x.mentions ?? 0]))
+        }
+        put(cache?.read(known, upTo: x.read) ?? known)
+        if known.head < x.head || known.unread > 0 { doubt() }
+    }
+
     /// Applies records of a conversation that is known to reach `head`.
     private func advance(_ id: String, _ records: [Message], head: Int) {
         guard var row = all[id] else { return doubt() }
@@ -166,6 +180,7 @@ final class ConversationList: Live {
         if all[row.conversation] == row { return }
         all[row.conversation] = row
         stored.put(Key.cachedRow + row.conversation, row)
+        cache?.media.noteChange(row.conversation)
     }
 
     private func remove(_ id: String) {

@@ -19,24 +19,12 @@ struct Download {
     /// `target` is replaced only by the whole file.
     func write(to target: URL) async throws {
         let partial = target.deletingLastPathComponent().appendingPathComponent("parley-download-\(randomWord())")
-        try await writeFile(partial) { $0 < size ? try await read($0..<min(size, $0 + Limits.partBytes)) : Data() }
+        try await writeFile(partial) {
+            $0 < size ? try await http.get(path, range: $0..<min(size, $0 + Limits.partBytes)) : Data()
+        }
         guard rename(partial.path, target.path) != 0 else { return }
         let reason = String(cString: strerror(errno))
         unlink(partial.path)
         throw ParleyError.store("\(target.lastPathComponent) cannot be written: \(reason)")
-    }
-
-    private func read(_ range: Range<Int>, attempt: Int = 1) async throws -> Data {
-        do {
-            let part = try await http.call("GET", path, range: range)
-            guard part.count == range.count else {
-                throw ParleyError.network(
-                    "the node sent \(part.count) bytes of the file in the place of \(range.count)")
-            }
-            return part
-        } catch let error as ParleyError where error.isTransient && attempt < Limits.httpAttempts {
-            try await delay(error.retryAfterMs + backoff(attempt))
-            return try await read(range, attempt: attempt + 1)
-        }
     }
 }

@@ -8,6 +8,11 @@ public struct Unsent: Codable, Hashable, Sendable {
     /// The node has refused it while no call was waiting. It stays until `Chat.retry` or `Chat.discard`.
     public internal(set) var refusal: Refusal?
 
+    public init(key: Int, conversation: String, request: String = "send", fields: JSON = [:], refusal: Refusal? = nil) {
+        (self.key, self.conversation, self.request) = (key, conversation, request)
+        (self.fields, self.refusal) = (fields, refusal)
+    }
+
     public var text: String? { fields.field("text") }
 }
 

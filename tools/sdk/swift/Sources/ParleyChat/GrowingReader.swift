@@ -6,6 +6,11 @@ public struct GrowingText: Hashable, Identifiable, Sendable {
     public let text: String
     public let isStoppable: Bool
 
+    public init(sender: String, senderId: String, counter: String, text: String, isStoppable: Bool = false) {
+        (self.sender, self.senderId, self.counter) = (sender, senderId, counter)
+        (self.text, self.isStoppable) = (text, isStoppable)
+    }
+
     public var id: String { senderId + counter }
 }
 

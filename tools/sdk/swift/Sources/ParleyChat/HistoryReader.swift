@@ -29,7 +29,9 @@ final class HistoryReader {
     var isBehind: Bool { mustAsk || extent.head < extent.wanted }
     var isStale: Bool { isDue || extent.needsPins || mustRenew }
     /// It waits for the missing pushes, because they have each message as it was written.
-    private var mustRenew: Bool { !isBehind && (extent.doubted != nil || !extent.outdated.isEmpty) }
+    private var mustRenew: Bool {
+        !isBehind && (extent.doubted != nil || !extent.outdated.isEmpty || !extent.staleThreads.isEmpty)
+    }
     /// No message needs the records that follow the head.
     private var hasNoUse: Bool { tail.records.isEmpty && (conversation.pagers.isEmpty || tail.head == 0) }
     private var mustAsk: Bool { extent.needsPage || isUnchecked }
@@ -74,6 +76,8 @@ final class HistoryReader {
             try await readDoubted(min(end, tail.head))
         } else if mustRenew, let seq = extent.outdated.first {
             try await readAgain(seq)
+        } else if mustRenew, let root = extent.staleThreads.first {
+            try await readThread(root)
         }
         conversation.advance()
     }
@@ -86,7 +90,7 @@ final class HistoryReader {
         if page.more, let edge = back ? page.messages.first : page.messages.last {
             if back { found.from = edge.seqBefore + 1 } else { found.head = edge.seq }
         }
-        if thread == nil { conversation.extend(found) }
+        conversation.extend(found)
         return found
     }
 
@@ -126,7 +130,7 @@ final class HistoryReader {
         isUnchecked = false
         shortReads = tail.head < wanted ? shortReads + 1 : 0
         if shortReads > 0 { gapClosesAt = steadyTime() + Limits.gapTimeout }
-        if shortReads > 2 { extent.wanted = tail.head }
+        if shortReads >= maxFruitlessReads { extent.wanted = tail.head }
     }
 
     private func readPins() async throws {
@@ -150,6 +154,19 @@ final class HistoryReader {
         guard let found = try await read(from: tail.from, to: end, back: true, limit: Limits.page) else { return }
         for x in conversation.pagers.map({ $0.timeline }) + [tail] where x.thread == nil { x.renew(found) }
         extent.doubted = found.from > tail.from ? found.from - 1 : nil
+    }
+
+    private func readThread(_ root: Int) async throws {
+        if let replies = conversation.replies(to: root), root < tail.head {
+            let limit = max(Limits.cachedPage, replies.records.count)
+            guard let found = try await read(from: 1, to: tail.head, back: true, limit: limit, thread: root) else {
+                return
+            }
+            replies.renew(found)
+            replies.remove { $0.seq < found.from }
+            replies.from = max(replies.from, found.from)
+        }
+        extent.staleThreads.remove(root)
     }
 
     private func readAgain(_ seq: Int) async throws {

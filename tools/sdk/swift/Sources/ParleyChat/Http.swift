@@ -40,13 +40,21 @@ struct Http {
         let status = response?.statusCode ?? 0
         if (200..<300).contains(status) { return bytes }
         let pause = Int(response?.value(forHTTPHeaderField: "Retry-After").flatMap { UInt32($0) } ?? 0) * 1000
-        if let problem = try? JSONDecoder().decode(Problem.self, from: bytes), !problem.code.rawValue.isEmpty {
-            throw ParleyError(
-                .refused, problem.code, problem.title, isRetryable: problem.retryable == true, retryAfterMs: pause)
+        throw ParleyError(status: status, body: bytes, pause: pause)
+    }
+
+    /// Reads a file or a range of it, with several attempts.
+    func get(_ path: String, range: Range<Int>? = nil, attempt: Int = 1) async throws -> Data {
+        do {
+            let bytes = try await call("GET", path, range: range)
+            if let range, bytes.count != range.count {
+                throw ParleyError.network("the node sent \(bytes.count) bytes instead of \(range.count)")
+            }
+            return bytes
+        } catch let error as ParleyError where error.isTransient && attempt < Limits.httpAttempts {
+            try await delay(error.retryAfterMs + backoff(attempt))
+            return try await get(path, range: range, attempt: attempt + 1)
         }
-        throw ParleyError(
-            .network, .badStatus, "a proxy answers with HTTP \(status)",
-            isRetryable: [408, 429, 502, 503, 504].contains(status), retryAfterMs: pause)
     }
 
     private func send(_ request: URLRequest) async throws -> (Data, HTTPURLResponse?) {
@@ -61,5 +69,22 @@ struct Http {
         task.resume()
         defer { if answer.result == nil { task.cancel() } }
         return try await answer.value()
+    }
+}
+
+extension ParleyError {
+    /// Decides what is retried (docs/build/clients.md, S15). `pause` is that of `Retry-After`.
+    init(status: Int, body: Data, pause: Int) {
+        if let problem = try? JSONDecoder().decode(Problem.self, from: body), !problem.code.rawValue.isEmpty,
+            !problem.title.isEmpty
+        {
+            self.init(
+                .refused, problem.code, problem.title, isRetryable: problem.retryable == true, retryAfterMs: pause)
+        } else {
+            let isRetryable = status == 408 || status == 429 || (500...599).contains(status)
+            self.init(
+                .network, .badStatus, "a proxy answers with HTTP \(status)", isRetryable: isRetryable,
+                retryAfterMs: pause)
+        }
     }
 }

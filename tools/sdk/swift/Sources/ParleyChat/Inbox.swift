@@ -12,6 +12,8 @@ private final class Cursor: Codable {
     var complete = 0
     /// The time at which a gap is read from history.
     var readAt = 0
+    /// The reads in a row that have not narrowed the gap.
+    var fruitlessReads = 0
     var touchedAt = 0
     var isDue = false
 
@@ -57,7 +59,8 @@ final class Inbox: Listener {
     func peek() async throws -> Message {
         while true {
             if let next = live.first ?? firstReady() { return next }
-            guard session.online != nil, let gap = due.min(by: { $0.cursor.readAt < $1.cursor.readAt }) else {
+            let gaps = due.filter { $0.cursor.fruitlessReads < maxFruitlessReads }
+            guard session.online != nil, let gap = gaps.min(by: { $0.cursor.readAt < $1.cursor.readAt }) else {
                 try await changed.wait()
                 continue
             }
@@ -123,7 +126,11 @@ final class Inbox: Listener {
             reach(row.conversation, next - 1, isSkipped: row.skipped == true)
         }
         if let change = frame.change, change.seq > 0 { reach(change.room, change.seq) }
-        if frame.welcome != nil { (pushed, unacknowledged) = ([:], []) }
+        if frame.welcome != nil {
+            (pushed, unacknowledged) = ([:], [])
+            for (_, x) in due { x.fruitlessReads = 0 }
+        }
+        for id in frame.conversations?.removed ?? [] { remove(id) }
         if session.isReset(frame) { reset() }
         changed.fire()
     }
@@ -163,9 +170,16 @@ final class Inbox: Listener {
         }
     }
 
+    private func remove(_ id: String) {
+        guard let x = cursors.removeValue(forKey: id) else { return }
+        buffered -= x.buffer.count
+        setDue(id, x, false)
+        rows.delete(Key.cursor + id)
+    }
+
     private func touch(_ id: String) -> Cursor {
         let x = cursors[id] ?? Cursor()
-        x.touchedAt = steadyTime()
+        (x.touchedAt, x.fruitlessReads) = (steadyTime(), 0)
         cursors[id] = x
         return x
     }
@@ -249,6 +263,7 @@ final class Inbox: Listener {
                 end = page.more ? page.messages.last?.seq ?? x.handled : min(end, page.head)
             }
             x.complete = end
+            x.fruitlessReads = end <= x.handled ? x.fruitlessReads + 1 : 0
             // The node's history may not reach so far yet.
             if end <= x.handled { x.readAt = steadyTime() + Limits.gapTimeout }
         } catch let error as ParleyError {

@@ -14,6 +14,11 @@ extension Conversation {
     /// Only a message can be `last`. The node reports no erasure after the user has left, so such a row has none.
     func showing(_ x: Message?) -> Self { with(["last": lastSeq == 0 ? x?.content : nil]) }
 
+    /// An older node states no `sort_time`, and its list is ordered by `active`.
+    func movedUp(to time: Int) -> Self {
+        with(["active": max(active, time), "sort_time": sortTime.map { max($0, time) }])
+    }
+
     /// Applies an edit, a recall or the tombstone of `last`.
     func revised(by record: Message) -> Self {
         switch record {
@@ -27,7 +32,7 @@ extension Conversation {
     func followed(by record: Message, _ user: String) -> Self {
         var row = with(["head": record.seq, "active": record.aside == nil ? record.time : active])
         if record.apart == true || record.content == nil && record.revision == nil { return row }
-        if record.content != nil { row = row.showing(record) }
+        if record.content != nil { row = row.showing(record).movedUp(to: record.time) }
         if record.sender == user {
             if record.content != nil { row = row.with(["hidden": false]) }
             return record.keepsUnread == true ? row : row.with(["read": record.seq, "unread": 0, "mentions": 0])

@@ -1,3 +1,6 @@
+/// A read that makes no progress is not repeated more often (docs/build/clients.md, R15).
+let maxFruitlessReads = 3
+
 /// A part that follows the node: it takes in frames, and asks for what they do not tell.
 @ChatActor
 protocol Live: Listener {
@@ -21,7 +24,7 @@ extension Tasks {
                     try await part.refresh()
                     failures = 0
                 } catch let error as ParleyError {
-                    try await delay(error.retryAfterMs + backoff(failures))
+                    try await session.backOff(failures, retryAfterMs: error.retryAfterMs)
                     failures += 1
                 }
                 session.changed.fire()
@@ -36,7 +39,7 @@ extension Tasks {
     /// The stream follows `part` while it is read, and ends with the chat or when `isOpen` is false.
     func show<T: Equatable & Sendable>(
         _ session: Session, following part: (any Live)? = nil, while isOpen: @escaping @ChatActor () -> Bool = { true },
-        present: @escaping @ChatActor () -> T?
+        present: @escaping @ChatActor () -> T?, finally: (@ChatActor () -> Void)? = nil
     ) -> AsyncStream<T> {
         let (stream, reader) = AsyncStream.makeStream(of: T.self, bufferingPolicy: .bufferingNewest(1))
         let follower = part.map { follow($0, session) }
@@ -58,6 +61,7 @@ extension Tasks {
         } finally: {
             if session.isLoggedOut { publish() }  // Screens become empty.
             follower?.cancel()
+            finally?()
             reader.finish()
         }
         reader.onTermination = { _ in task.cancel() }

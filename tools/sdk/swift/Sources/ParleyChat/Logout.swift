@@ -28,7 +28,7 @@ struct Logout {
     func keepRevoking() async throws {
         for failures in 0... {
             if try await revoke() { return }
-            try await delay(backoff(failures))
+            try await http.session.backOff(failures)
         }
     }
 }

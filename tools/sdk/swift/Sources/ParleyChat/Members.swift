@@ -4,6 +4,10 @@ struct Marks: Codable {
     var read = 0
     var threadsApart = false
 
+    func raised(_ delivered: Int, _ read: Int) -> Self {
+        Marks(delivered: max(self.delivered, delivered), read: max(self.read, read), threadsApart: threadsApart)
+    }
+
     func receipt(of seq: Int) -> ReceiptState? {
         if seq == 0 { nil } else if seq <= read { .read } else if seq <= delivered { .delivered } else { .sent }
     }
@@ -21,6 +25,7 @@ final class Members: Live {
     private let id: String
     private let doubt = Doubt()
     private var names: [String: String] = [:]  // By the users' ids.
+    private var cursors: [String: Marks] = [:]  // The same. A push may be newer than a page.
     private var typingUntil: [String: Int] = [:]
 
     init(_ session: Session, _ rows: Rows, _ id: String) { (self.session, self.rows, self.id) = (session, rows, id) }
@@ -55,6 +60,10 @@ final class Members: Live {
         try await doubt.settle {
             let page = try await session.ask("members", ["room": id, "limit": Limits.maxMembersWithReceipts])?.members
             names = [:]
+            if let page {  // The furthest reader may have left.
+                cursors = cursors.filter { id, _ in page.members.contains { $0.userId == id } }
+                marks = Marks(threadsApart: marks.threadsApart)
+            }
             for member in page?.members ?? [] {
                 names[member.userId] = member.name
                 raise(member.userId, member.delivered, member.read)
@@ -68,8 +77,8 @@ final class Members: Live {
 
     private func raise(_ user: String, _ delivered: Int, _ read: Int) {
         if user == session.ownId { return }
-        let old = marks
-        marks = Marks(
-            delivered: max(old.delivered, delivered), read: max(old.read, read), threadsApart: old.threadsApart)
+        let furthest = (cursors[user] ?? Marks()).raised(delivered, read)
+        cursors[user] = furthest
+        marks = marks.raised(furthest.delivered, furthest.read)
     }
 }

@@ -45,6 +45,7 @@ final class Outbox: Listener {
         if !files.isEmpty { try await copy(entry, files) }
         dropSuperseded(like: entry)
         save(entry)
+        session.hurry()
         pump()
         try await rows.commitEvenIfCancelled()
         return Outcome(wait: { Answer(json: try await promise.value()) }, onRefusalSeen: { self.discard(unsent.key) })
@@ -198,7 +199,7 @@ final class Outbox: Listener {
             entry.progress = 1
         } catch let error as ParleyError where error.isTransient {
             entry.failures += 1
-            return try await delay(error.retryAfterMs + backoff(entry.failures))
+            return try await session.backOff(entry.failures, retryAfterMs: error.retryAfterMs)
         } catch let error as ParleyError {
             if entry.device.isEmpty { return refuse(entry, error) }  // Otherwise the message may have arrived.
         }

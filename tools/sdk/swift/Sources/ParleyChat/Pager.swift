@@ -2,11 +2,11 @@
 @ChatActor
 final class Pager: Live {
     private(set) var timeline = Timeline(from: 1, head: 0)
+    let thread: Int?
 
     private let session: Session
     private let conversation: CachedConversation
     private let pageSize: Int
-    private let thread: Int?
     private var anchor: Int?  // The window moves here once the cache has come so far.
     private var wantsOlder = 0
     private var wantsNewer = 0
@@ -22,6 +22,11 @@ final class Pager: Live {
     private var capacity: Int { max(Limits.maxWindowMessages, 2 * pageSize) }
     private var reader: HistoryReader { conversation.reader }
     private var tail: Timeline { conversation.tail }
+    /// The cached part of the conversation, or that of the thread unless it must be read again.
+    private var cached: Timeline? {
+        guard let thread else { return tail }
+        return conversation.extent.staleThreads.contains(thread) ? nil : conversation.replies(to: thread)
+    }
     private var isShort: Bool { timeline.records.count < (thread == nil ? 1 : pageSize) }
 
     var isAtEnd: Bool { timeline.head >= tail.head }
@@ -62,10 +67,7 @@ final class Pager: Live {
     func fill() {
         if let anchor, anchor <= tail.head { jump(anchor) }
         if !reader.isBehind { anchor = nil }  // No message has that seq.
-        let range = (timeline.from, timeline.head)
-        take(tail)
-        // Folded history has no thread-only replies, so the cache may lack some.
-        if thread != nil && range != (timeline.from, timeline.head) { doubted = timeline.head }
+        if let thread { takeReplies(to: thread) } else { take(tail) }
         timeline.expire(at: session.now())
     }
 
@@ -97,9 +99,18 @@ final class Pager: Live {
         wasAtEnd = isAtEnd
     }
 
+    /// The tail may lack thread-only replies, because folded history has none.
+    private func takeReplies(to root: Int) {
+        for source in [conversation.replies(to: root), tail] {
+            let range = (timeline.from, timeline.head)
+            take(source)
+            if source !== cached && range != (timeline.from, timeline.head) { doubted = timeline.head }
+        }
+    }
+
     private func readAgain() async throws {
         let (before, end) = (timeline, doubted)
-        let page = thread == nil && tail.covers(doubted) ? tail : try await read(from: 1, to: doubted, back: true)
+        let page = cached?.covers(doubted) == true ? cached : try await read(from: 1, to: doubted, back: true)
         guard let page, timeline === before, doubted == end else { return }
         let first = isShort ? timeline.from : timeline.records[0].seq
         if page.from <= first { timeline.from = page.records(before: first).last.map { $0.seq + 1 } ?? page.from }

@@ -3,6 +3,7 @@ extension ServerFrame {
     func mayChangeMembers(of id: String?) -> Bool {
         if let can { return can.conversation == nil || can.conversation == id }
         if let event = message?.event { return event.target == nil && event.conversation == id }
+        if let room = watching?.conversation ?? watchEnded?.conversation { return room == id }
         if let change { return change.room == id }
         if let conversation { return conversation.next != nil && conversation.conversation == id }
         return session != nil || conversations?.tooOld == true

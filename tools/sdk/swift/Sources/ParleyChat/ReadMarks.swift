@@ -37,7 +37,7 @@ final class ReadMarks: Live {
     func refresh() async throws {
         guard let (id, seq) = waiting.randomElement() else { return }
         do {
-            try await session.request("read", ["conversation": id, "seq": seq])
+            try await session.request("read", ["conversation": id, "seq": seq, "compact": session.compact])
         } catch let error as ParleyError where error.isFinalRefusal {
             outcomes.removeValue(forKey: id)?.fail(error)
         }

@@ -13,6 +13,8 @@ enum Key {
     static let cachedRow = "cache/row/"
     static let cachedExtent = "cache/extent/"
     static let cachedMessage = "cache/message/"
+    static let cachedReply = "cache/reply/"
+    static let cachedNames = "cache/names/"
     static let cachedPin = "cache/pin/"
     static let cachedProfile = "cache/profile/"
     static let cachedCan = "cache/can/"
@@ -105,7 +107,7 @@ final class Rows {
         if before == text { return }
         folders[folder, default: [:]][key] = text
         staged.updateValue(text, forKey: key)
-        if key.hasPrefix(Key.cachedMessage) || key.hasPrefix(Key.cachedPin) {
+        if key.hasPrefix(Key.cachedMessage) || key.hasPrefix(Key.cachedReply) || key.hasPrefix(Key.cachedPin) {
             cachedSize += (text?.utf8.count ?? 0) - (before?.utf8.count ?? 0)
         }
     }

@@ -1,7 +1,7 @@
 #if !canImport(CryptoKit)
     import Foundation
 
-    /// Stands in for CryptoKit's SHA256 on Linux (FIPS 180-4). It only names files, and the node verifies each name.
+    /// Stands in for CryptoKit's SHA256 on Linux (FIPS 180-4). The node verifies each file name and ticket that it makes.
     struct SHA256 {
         private static let primes = (2...311).filter { n in !(2..<n).contains { n % $0 == 0 } }.map { Double($0) }
         private static let constants = primes.map { fraction(of: cbrt($0)) }

@@ -48,6 +48,7 @@ final class Session {
     var onLoggedOut: () -> Void = {}
     /// Fires after each frame, and whenever else something that is shown or must be asked may have changed.
     let changed = Signal()
+    let links: LinkSigner
     let states = Broadcast<ChatState>()
     private(set) var state = ChatState.connecting {
         didSet { if state != oldValue { states.send(state) } }
@@ -73,6 +74,7 @@ final class Session {
     private var nodes: [Address] = []
     private var untried: [Address] = []
     private var failures = 0
+    private var notBefore = Int.min
     private var skipsBackoff = false
     private var expectsLateLogin = true
     private var isStillLoggedIn = false  // The last refusal was due to another device's logout.
@@ -81,12 +83,16 @@ final class Session {
 
     init(_ home: Address, _ user: String, _ options: ChatOptions, _ rows: Rows, _ login: @escaping ChatLogin) throws {
         (self.home, self.address, self.options, self.rows, self.login) = (home, home, options, rows, login)
+        links = LinkSigner(user)
         me = rows.get(Key.identity) ?? Identity(user: user)
         if me.user != user { throw ParleyError.store("the store belongs to \(me.user), not to \(user)") }
         steadyOffset += me.clockOffset ?? 0
+        links.now = { [weak self] in self?.now() ?? 0 }
     }
 
     var isExact: Bool { offers("exact_list") }
+    /// The value of a request's field `compact`, which an older node refuses.
+    var compact: Bool? { offers("compact") ? true : nil }
     var maxBacklog: Int { isExact ? min(options.maxBacklog, Int(Int32.max)) : 0 }
 
     /// Returns microseconds by the node's clock.
@@ -152,11 +158,23 @@ final class Session {
         if !away && !isLaunch { wake() }
     }
 
+    /// Waits before the next attempt, for minutes in the background, and at most until `wake`.
+    func backOff(_ failures: Int, retryAfterMs: Int = 0) async throws {
+        try await woken.wait(retryAfterMs + backoff(failures, isAway: isAway))
+    }
+
     /// Ends a pause, or tests the connection.
     func wake() {
         failures = 0
         woken.fire()
         connection?.doubt()
+    }
+
+    /// The outbox has a new entry. In the background that ends the back-off, unless the node has set a delay.
+    func hurry() {
+        guard isAway, steadyTime() >= notBefore else { return }
+        failures = 0
+        woken.fire()
     }
 
     func keepOnline() async throws {
@@ -172,9 +190,10 @@ final class Session {
                     throw ParleyError(.closed, error.code, error.text)
                 }
                 goOffline(.offline(error))
+                notBefore = steadyTime() + error.retryAfterMs
                 if !skipsBackoff {
                     failures += 1
-                    try await woken.wait(error.retryAfterMs + backoff(failures - 1))
+                    try await backOff(failures - 1, retryAfterMs: error.retryAfterMs)
                 }
                 skipsBackoff = false
             }
@@ -228,7 +247,7 @@ final class Session {
             let fields: JSON = [
                 "name": me.user, "kind": options.kind, "label": options.label,
                 "password": given.password, "jwt": given.jwt, "token": given.token,
-                "row_updates": rowUpdates, "max_backlog": backlog,
+                "row_updates": rowUpdates, "max_backlog": backlog, "compact": compact, "profiles": compact,
             ]
             try await opened.request(
                 "login", fields.with(given.token == nil ? ["device": me.word] : ["resume": resume()]))
@@ -253,6 +272,7 @@ final class Session {
             throw refusal
         }
         if let accepted = frame.session, online == nil { accept(accepted) }
+        links.receive(frame)
         for listener in listeners { listener.receive(frame) }
         changed.fire()
         if isReset(frame) { (me.isBehind, me.accountCreated) = (me.since != 0, nil) }

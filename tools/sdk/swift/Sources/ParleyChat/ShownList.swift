@@ -7,8 +7,14 @@ public struct ListRow: Hashable, Identifiable, Sendable {
     /// The profiles of that user, and of those whom the last message names.
     public let people: [String: Profile]
 
+    public init(conversation: Conversation, title: String? = nil, people: [String: Profile] = [:]) {
+        (self.conversation, self.title, self.people) = (conversation, title ?? conversation.title, people)
+    }
+
     /// The id of the conversation.
     public var id: String { conversation.conversation }
+    /// The link to the room's picture, or to the other user's avatar.
+    public var pictureUrl: String? { conversation.pictureUrl ?? conversation.partner.flatMap { people[$0]?.avatarUrl } }
 }
 
 /// Shows the list as it will be once the node has the read marks and the outbox.
@@ -16,22 +22,26 @@ public struct ListRow: Hashable, Identifiable, Sendable {
 final class ShownList {
     private let session: Session
     private let cache: Cache
+    private let filter: ListFilter
     /// The last result of `items`, because most frames change nothing of it.
     private var shown: (items: [ListRow], versions: [Int], marks: [String: Int], ahead: [String: Conversation])?
 
-    init(_ session: Session, _ cache: Cache) { (self.session, self.cache) = (session, cache) }
+    init(_ session: Session, _ cache: Cache, _ filter: ListFilter) {
+        (self.session, self.cache, self.filter) = (session, cache, filter)
+    }
 
-    private var versions: [Int] { [cache.list.version, cache.people.version] }
+    private var versions: [Int] { [cache.list.version, cache.people.version] + session.links.version }
 
-    func items(_ marks: [String: Int]) -> [ListRow] {
+    /// Returns nil until the cache or the node has given the list, unless the node cannot be reached.
+    func items(_ marks: [String: Int]) -> [ListRow]? {
+        guard cache.list.isKnown || session.isUnreachable else { return nil }
         if shown == nil { cache.list.expire() }
         let ahead = cache.pending().compactMapValues { foreseen($0) }
         if let shown, shown.versions == versions, shown.marks == marks, shown.ahead == ahead { return shown.items }
-        let listed = cache.list.all.merging(ahead) { $1 }.filter { !$1.hidden }
-        let ranked = listed.map { (rank: ($1.pinned ? 1 : 0, $1.active, $0), row: $1) }
-        let items = ranked.sorted { $0.rank > $1.rank }.map { _, row in
-            named(marks[row.conversation].map { cache.read(row, upTo: $0).with(["unread_from": nil]) } ?? row)
+        let rows = cache.list.all.merging(ahead) { $1 }.map { id, row in
+            marks[id].map { cache.read(row, upTo: $0).with(["unread_from": nil]) } ?? row
         }
+        let items = filter.select(rows).map { named(session.links.sign($0)) }
         shown = (items, versions, marks, ahead)
         return items
     }
@@ -39,8 +49,7 @@ final class ShownList {
     private func named(_ row: Conversation) -> ListRow {
         let (records, partners) = ([row.last].compactMap { $0 }, [row.partner].compactMap { $0 })
         let people = cache.people.show(row.conversation, records, partners)
-        return ListRow(
-            conversation: row, title: row.partner.flatMap { people[$0]?.shownName } ?? row.title, people: people)
+        return ListRow(conversation: row, title: row.partner.flatMap { people[$0]?.shownName }, people: people)
     }
 
     private func draft(of entry: Entry) -> Message { entry.draft(session.me.user, session.ownId) }
@@ -55,7 +64,7 @@ final class ShownList {
         if let index {
             let last = draft(of: entries[index])
             row = cache.read(row, upTo: (entries[index].unseenFrom ?? 1) - 1)
-            row = row.with(["last": last, "active": max(row.active, last.time), "hidden": false])
+            row = row.with(["last": last, "hidden": false]).movedUp(to: last.time)
         }
         for entry in entries[((index ?? -1) + 1)...] {
             guard let revision = draft(of: entry).revision, let last = row.last else { continue }

@@ -14,8 +14,8 @@ func delay(_ ms: Int) async throws {
 }
 
 /// Half of the pause is random, because thousands of clients lose their node at once.
-func backoff(_ failures: Int) -> Int {
-    let longest = min(5000, 100 << min(failures, 6))
+func backoff(_ failures: Int, isAway: Bool = false) -> Int {
+    let longest = min(isAway ? 300_000 : 5000, 100 << min(failures, 20))
     return .random(in: longest / 2..<longest)
 }
 

@@ -2,7 +2,7 @@ import Foundation
 
 /// Keeps token, cursors, outbox and cache of one device. Its methods may block, and a chat calls one at a time.
 public protocol ChatStore: Sendable {
-    /// The folder for the outbox's copies of files. It exists after `open`.
+    /// The folder for the media cache and the outbox's copies of files. It exists after `open`.
     var uploadFolder: URL { get }
 
     /// Returns all rows. Throws if the store is damaged, or if another chat uses it.

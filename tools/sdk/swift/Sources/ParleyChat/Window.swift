@@ -7,6 +7,7 @@ public final class ChatWindow {
     private let session: Session
     private let tasks: Tasks
     private let people: People
+    private let watchedRooms: WatchedRooms
     private let sealed: SealedConversations
     private let thread: Int?
     private let conversation: CachedConversation
@@ -22,6 +23,7 @@ public final class ChatWindow {
         (self.session, self.tasks, self.people, self.sealed, self.thread) = (
             session, tasks, cache.people, sealed, thread
         )
+        watchedRooms = cache.watchedRooms
         conversation = cache.of(id)
         pager = Pager(session, conversation, pageSize: pageSize, thread: thread)
         permissions = Permissions(session, cache.rows, id)
@@ -50,8 +52,9 @@ public final class ChatWindow {
         var stored = pager.timeline.shown()
         if !live.isEmpty { stored = (stored + live).sorted { $0.time < $1.time } }
         let pending = conversation.own.pending().map { ($0, $0.draft(session.me.user, session.ownId)) }
-        var rows = rowsOf(stored.map { conversation.own.row(of: $0) }, pending) { isAppended($0) }
-        let (pins, typing, marks) = (conversation.pins.records, members.typing(), members.marks)
+        var rows = rowsOf(stored.map { conversation.own.row(of: session.links.sign($0)) }, pending) { isAppended($0) }
+        let pins = conversation.pins.records.map { session.links.sign($0) }
+        let (typing, marks) = (members.typing(), members.marks)
         let named = people.show(conversation.id, rows.map(\.message) + pins, typing)
         for (i, row) in rows.enumerated() {
             rows[i].name = named[row.message.sender]?.shownName
@@ -60,7 +63,9 @@ public final class ChatWindow {
         return WindowState(
             rows: rows, isAtStart: pager.timeline.isAtStart, isAtEnd: pager.isAtEnd,
             isLoading: pager.isLoading && !session.isUnreachable,
-            pins: pins, typing: typing, people: named, can: permissions.can, isSealed: sealed.contains(conversation.id))
+            pins: pins, typing: typing, people: named,
+            can: watchedRooms.permissions(in: conversation.id) ?? permissions.can,
+            isSealed: sealed.contains(conversation.id))
     }
 
     public func older() async {

@@ -17,7 +17,15 @@ public struct WindowRow: Hashable, Identifiable, Sendable {
     public internal(set) var name: String?
     public internal(set) var receipt: ReceiptState?
     /// The user's own reactions.
-    public internal(set) var reacted: Set<String> = []
+    public internal(set) var reacted: Set<String>
+
+    public init(
+        id: String, message: Message, unsent: Unsent? = nil, progress: Double? = nil, name: String? = nil,
+        receipt: ReceiptState? = nil, reacted: Set<String> = []
+    ) {
+        (self.id, self.message, self.unsent, self.progress) = (id, message, unsent, progress)
+        (self.name, self.receipt, self.reacted) = (name, receipt, reacted)
+    }
 }
 
 public struct WindowState: Hashable, Sendable {
@@ -37,4 +45,13 @@ public struct WindowState: Hashable, Sendable {
     public let can: [String]?
     /// The conversation is encrypted end to end, so this library can neither read nor write it.
     public let isSealed: Bool
+
+    public init(
+        rows: [WindowRow] = [], isAtStart: Bool = true, isAtEnd: Bool = true, isLoading: Bool = false,
+        pins: [Message] = [], typing: [String] = [], people: [String: Profile] = [:], can: [String]? = nil,
+        isSealed: Bool = false
+    ) {
+        (self.rows, self.isAtStart, self.isAtEnd, self.isLoading) = (rows, isAtStart, isAtEnd, isLoading)
+        (self.pins, self.typing, self.people, self.can, self.isSealed) = (pins, typing, people, can, isSealed)
+    }
 }

@@ -48,6 +48,7 @@ final class Adapter {
             var options = ChatOptions()
             options.openSocket = { PlainSocket(url: $0) }
             options.maxBacklog = x.number("max_backlog") ?? 0
+            options.mediaCacheBytes = x.number("media_cache_bytes") ?? options.mediaCacheBytes
             let store = SQLiteStore(folder: URL(fileURLWithPath: x.text("store")))
             let url = URL(string: x.text("url"))!
             app = App(

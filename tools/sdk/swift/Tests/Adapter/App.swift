@@ -8,7 +8,8 @@ final class App {
     private var tasks: [Task<Void, any Error>] = []
     private var windows: [String: ChatWindow] = [:]
     private var followed: Set<String> = []
-    private var latest: [String: JSON] = [:]
+    private var latest: [String: any Sendable] = [:]
+    private var watches: [String: (task: Task<Void, Never>, state: WatchState)] = [:]
     private var pieces: AsyncStream<String>.Continuation?
     private var isStalled = false
 
@@ -58,19 +59,31 @@ final class App {
             let frame = try await chat.request(x.text("name"), x["fields"])
             return [String: JSON](json: frame.json).first { $0.key != "id" }?.value ?? [:]
         case "view":
-            return try await present(key, chat.window(to).states) {
-                ["messages": $0.rows.filter { $0.unsent == nil }.map(\.line)]
-            }
-        case "list": return try await present(key, chat.conversations) { ["conversations": $0.map(\.line)] }
-        case "can": return try await present(key, chat.can(in: to.isEmpty ? nil : to)) { ["can": $0] }
-        case "growing": return try await present(key, chat.growing(in: to)) { ["texts": $0.map(\.text)] }
-        case "window": return try window(x).state.line
+            let rows = try await present(key, chat.window(to).states).rows
+            return ["messages": rows.filter { $0.unsent == nil }.map { $0.line([:]) }]
+        case "list": return try await list(ListFilter(line: x["filter"])).line
+        case "can": return ["can": try await present(key, chat.can(in: to.isEmpty ? nil : to))]
+        case "growing": return ["texts": try await present(key, chat.growing(in: to)).map(\.text)]
+        case "window": return try window(x).state.line(watches[to]?.state.watching)
+        case "media":
+            guard let source = try await source(x) else { break }
+            return ["base64": try await chat.media(source, thumbnail: x["thumbnail"] == true)?.base64EncodedString()]
+        case "presence":
+            let names = [String](json: x["names"])
+            chat.watch(names)
+            let all = try await present(key, chat.presence)
+            return ["states": Dictionary(names.map { ($0, all[$0]?.state ?? .offline) }) { first, _ in first }]
+        case "watch": try await watch(to)
+        case "unwatch": watches.removeValue(forKey: to)?.task.cancel()
+        case "find_members":
+            let people = try await chat.findMembers(x.text("prefix"), in: to).people ?? []
+            return ["names": people.map(\.displayName).sorted()]
         case "move" where x["where"] == "older": try await window(x).older()
         case "move" where x["where"] == "newer": try await window(x).newer()
         case "move": try await window(x).jump(to: x["where"] == "end" ? nil : x.number("where"))
         case "grow": return try await chat.grow(AsyncStream { pieces = $0 }, to: to).json
         case "piece": if let text = content.text { pieces?.yield(text) } else { pieces?.finish() }
-        case "background": chat.setAway(x["on"] == true)
+        case "background": chat.setBackground(x["on"] == true)
         case "stall": isStalled = x["on"] == true
         case "network": chat.networkChanged()
         case "push_token": chat.setPushToken(SetPushRequest(app: x.text("app"), token: x.text("token")))
@@ -92,12 +105,44 @@ final class App {
         tasks.append(Task(priority: .userInitiated) { for await value in stream { take(value) } })
     }
 
-    private func present<T: Sendable>(
-        _ key: String, _ stream: @autoclosure () throws -> AsyncStream<T>, line: @escaping @Sendable (T) -> JSON
-    ) async throws -> JSON {
-        if followed.insert(key).inserted { follow(try stream()) { self.latest[key] = line($0) } }
-        while latest[key] == nil && chat.state != .closed { try await Task.sleep(for: .milliseconds(1)) }
-        return latest[key] ?? [:]
+    private func wait<T>(for value: () -> T?) async throws -> T {
+        while true {
+            if let found = value() { return found }
+            if chat.state == .closed { throw ParleyError(.closed, .closed, "the chat is closed") }
+            try await Task.sleep(for: .milliseconds(1))
+        }
+    }
+
+    private func present<T: Sendable>(_ key: String, _ stream: @autoclosure () throws -> AsyncStream<T>) async throws
+        -> T
+    {
+        if followed.insert(key).inserted { follow(try stream()) { self.latest[key] = $0 } }
+        return try await wait { latest[key] as? T }
+    }
+
+    private func list(_ filter: ListFilter) async throws -> ListState {
+        try await present("list \(filter)", chat.liveList(filter))
+    }
+
+    private func source(_ x: JSON) async throws -> (any MediaSource)? {
+        guard let seq = x.number("seq") else {
+            return try await list(ListFilter()).conversations.first { $0.id == chat.idOf(x.text("to")) }
+        }
+        let state = try window(x).state
+        guard let message = state.rows.first(where: { $0.message.seq == seq })?.message else { return nil }
+        if x["avatar"] == true { return state.people[message.sender] }
+        return message.content?.files.dropFirst(x.number("index") ?? 0).first
+    }
+
+    private func watch(_ room: String) async throws {
+        if watches[room] == nil {
+            let states = try chat.watchRoom(room)
+            watches[room] = (Task { for await state in states { watches[room]?.state = state } }, WatchState())
+        }
+        let state = try await wait { watches[room]?.state == WatchState() ? nil : watches[room]?.state }
+        guard let error = state.error else { return }
+        watches.removeValue(forKey: room)?.task.cancel()
+        throw error
     }
 
     private func windowKey(_ x: JSON) -> String { "\(chat.idOf(x.text("to"))) \(x["thread"])" }
@@ -107,7 +152,7 @@ final class App {
         if let window = windows[key] { return window }
         let window = try chat.window(x.text("to"), pageSize: size, thread: x.number("thread"), at: x.number("at"))
         windows[key] = window
-        follow(window.states) { write(["window": $0.line]) }
+        follow(window.states) { write(["window": $0.line(self.watches[x.text("to")]?.state.watching)]) }
         return window
     }
 

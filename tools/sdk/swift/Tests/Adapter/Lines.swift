@@ -22,26 +22,46 @@ extension ChatState {
 extension ListRow {
     var line: JSON {
         var line = conversation.json
-        line["title"] = .string(title)
+        (line["title"], line["picture"]) = (.string(title), pictureUrl.json)
         return line
     }
 }
 
-extension WindowRow {
+extension ListState {
     var line: JSON {
+        let sums: JSON = [
+            "total": totals.total, "unread": totals.unread, "muted_unread": totals.mutedUnread,
+            "mentions": totals.mentions, "thread_mentions": totals.threadMentions,
+        ]
+        return ["conversations": conversations.map(\.line), "totals": sums]
+    }
+}
+
+extension ListFilter {
+    init(line x: JSON) {
+        let tags = [String](json: x["tags"]) + [String?(json: x["tag"])].compactMap { $0 }
+        self.init(tags: tags, title: x.text("title"), unread: x["unread"] == true, hidden: x["which"] == "hidden")
+    }
+}
+
+extension WindowRow {
+    func line(_ people: [String: Profile]) -> JSON {
+        let links = message.content?.files.flatMap { [$0.url, $0.thumbnail?.url] }.compactMap { $0 }
         let own: JSON = [
             "key": id, "name": name, "file": message.content?.files.first?.name, "reacted": reacted.sorted(),
-            "receipt": receipt?.rawValue, "refused": unsent?.refusal?.code, "seq": message.seq,
+            "receipt": receipt?.rawValue, "refused": unsent?.refusal?.code, "seq": message.seq, "links": links,
+            "avatar": people[message.sender]?.avatarUrl,
         ]
         return .object([String: JSON](json: message.json).merging([String: JSON](json: own)) { $1 })
     }
 }
 
 extension WindowState {
-    var line: JSON {
+    func line(_ watching: Watching?) -> JSON {
         [
-            "messages": rows.map(\.line), "at_end": isAtEnd, "pins": pins.map { $0.content?.text }, "typing": typing,
-            "can": can, "sealed": isSealed,
+            "messages": rows.map { $0.line(people) }, "at_end": isAtEnd, "pins": pins.map { $0.content?.text },
+            "typing": typing,
+            "can": can, "sealed": isSealed, "watching": watching,
         ]
     }
 }

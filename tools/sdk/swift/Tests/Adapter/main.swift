@@ -11,7 +11,7 @@ func withoutLoneSurrogates(_ line: String) -> String {
 signal(SIGXFSZ, SIG_IGN)  // The suite's full disk is a limit of file sizes.
 let features = [
     "store", "views", "grow", "growing", "background", "stall", "surrogates", "can", "cache", "outbox", "windows",
-    "life",
+    "life", "media", "filters", "presence", "watch",
 ]
 await write(["adapter": ["name": "Swift", "features": features] as JSON])
 

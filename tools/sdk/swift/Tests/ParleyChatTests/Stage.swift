@@ -26,11 +26,18 @@ struct Node: Sendable {
 
     /// Makes a device of a user, and the user if there is none.
     func token(of user: String) async throws -> String {
-        var request = URLRequest(url: url.appendingPathComponent("v1/users/@\(user)/sessions"))
-        (request.httpMethod, request.httpBody) = ("POST", Data("{}".utf8))
+        let session = Session(json: try await call("POST", "users/@\(user)/sessions", [:]))
+        return try #require(session.token)
+    }
+
+    /// Calls a route as the app's backend.
+    @discardableResult
+    func call(_ method: String, _ path: String, _ body: JSON) async throws -> JSON {
+        var request = URLRequest(url: url.appendingPathComponent("v1/\(path)"))
+        (request.httpMethod, request.httpBody) = (method, try JSONEncoder().encode(body))
         request.allHTTPHeaderFields = ["Authorization": "Bearer \(key)", "Content-Type": "application/json"]
         let (answer, _) = try await URLSession.shared.data(for: request)
-        return try #require(try JSONDecoder().decode(Session.self, from: answer).token)
+        return answer.isEmpty ? .null : try JSONDecoder().decode(JSON.self, from: answer)
     }
 }
 

@@ -85,6 +85,9 @@ const maxMembersWithReceipts = 32;
 /// A view or a list that stays behind asks the node no more often.
 const refreshPause = 200;
 
+/// A new sender's profile is asked for if the node has not pushed it in this time.
+const profilePatience = 250;
+
 /// A node passes `typing` on every 2 s at most.
 const typingLasts = 6000;
 
@@ -136,8 +139,11 @@ const journalSlack = 262144;
 /// These requests take a page's worth of credit for their answers.
 const pagedRequests = {
   'accounts',
+  'app_words',
   'ask_presence',
+  'audit_records',
   'blocks',
+  'browse_rooms',
   'cases',
   'chats',
   'contacts',

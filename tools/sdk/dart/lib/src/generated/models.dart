@@ -423,6 +423,15 @@ abstract final class ScheduledState {
   static const cancelled = 'cancelled';
 }
 
+/// `hidden` are the events `members_changed`, and `members` all events about members. Later releases may add
+/// values.
+abstract final class SkippedEvents {
+  static const none = 'none';
+  static const hidden = 'hidden';
+  static const members = 'members';
+  static const events = 'events';
+}
+
 /// The reason why a message is gone. Later releases may add values.
 abstract final class TombstoneWhy {
   static const recalled = 'recalled';
@@ -470,6 +479,15 @@ sealed class Message extends Model {
   /// is not unread for the sender either.
   bool? get keepsUnread => json['keeps_unread'] == null ? null : json['keeps_unread'] as bool;
   ClientId? get clientId => json['client_id'] == null ? null : ClientId.fromJson(json['client_id'] as Json);
+}
+
+/// Rooms with their data, the most recently active first.
+final class ActiveRooms extends Model {
+  ActiveRooms({required List<Room> rooms, String? next}) : super(fieldsOf({'rooms': rooms, 'next': next}));
+  const ActiveRooms.fromJson(super.json);
+  List<Room> get rooms => readList(json['rooms'], (x) => Room.fromJson(x as Json));
+  /// The `page` of the next request. A page that has it may be short or empty.
+  String? get next => json['next'] == null ? null : json['next'] as String;
 }
 
 /// Named data that a backend or the node has added to a message.
@@ -670,12 +688,13 @@ final class Conversation extends Model {
       required int active, required bool pinned, required Object mutedUntil, required bool hidden, Message? last,
       bool? trimmed, int? next, List<String>? tags, Json? data, Json? memberData, bool? sealed, int? unreadFrom,
       String? notify, bool? revised, int? picture, Message? preview, List<int>? revisedSeqs, int? keptFrom, bool?
-      skipped, String? pictureUrl}) : super(fieldsOf({'conversation': conversation, 'kind': kind, 'title': title,
-      'head': head, 'read': read, 'unread': unread, 'first_seq': firstSeq, 'last_seq': lastSeq, 'mentions':
-      mentions, 'active': active, 'pinned': pinned, 'muted_until': mutedUntil, 'hidden': hidden, 'last': last,
-      'trimmed': trimmed, 'next': next, 'tags': tags, 'data': data, 'member_data': memberData, 'sealed': sealed,
-      'unread_from': unreadFrom, 'notify': notify, 'revised': revised, 'picture': picture, 'preview': preview,
-      'revised_seqs': revisedSeqs, 'kept_from': keptFrom, 'skipped': skipped, 'picture_url': pictureUrl}));
+      skipped, int? sortTime, int? threadMentions, String? pictureUrl}) : super(fieldsOf({'conversation':
+      conversation, 'kind': kind, 'title': title, 'head': head, 'read': read, 'unread': unread, 'first_seq':
+      firstSeq, 'last_seq': lastSeq, 'mentions': mentions, 'active': active, 'pinned': pinned, 'muted_until':
+      mutedUntil, 'hidden': hidden, 'last': last, 'trimmed': trimmed, 'next': next, 'tags': tags, 'data': data,
+      'member_data': memberData, 'sealed': sealed, 'unread_from': unreadFrom, 'notify': notify, 'revised': revised,
+      'picture': picture, 'preview': preview, 'revised_seqs': revisedSeqs, 'kept_from': keptFrom, 'skipped':
+      skipped, 'sort_time': sortTime, 'thread_mentions': threadMentions, 'picture_url': pictureUrl}));
   const Conversation.fromJson(super.json);
   String get conversation => json['conversation'] as String;
   /// See [ConversationKind].
@@ -733,6 +752,10 @@ final class Conversation extends Model {
   int? get keptFrom => json['kept_from'] == null ? null : json['kept_from'] as int;
   /// The node skips the records before `next` because of `max_backlog`. Only a push has this field.
   bool? get skipped => json['skipped'] == null ? null : json['skipped'] as bool;
+  /// The time of the last message of the timeline, or of the user's joining if that was later.
+  int? get sortTime => json['sort_time'] == null ? null : json['sort_time'] as int;
+  /// The unread thread-only replies that mention the user, up to 64.
+  int? get threadMentions => json['thread_mentions'] == null ? null : json['thread_mentions'] as int;
   /// The address at which the node serves the picture.
   String? get pictureUrl => json['picture_url'] == null ? null : json['picture_url'] as String;
 }
@@ -741,10 +764,10 @@ final class Conversation extends Model {
 final class ConversationsPage extends Model {
   ConversationsPage({required List<Conversation> conversations, required int total, required int unread, required
       int mutedUnread, required int mentions, List<Profile>? people, int? badge, String? cursor, List<String>?
-      removed, bool? moreChanges, bool? tooOld, bool? partial, String? next}) : super(fieldsOf({'conversations':
-      conversations, 'total': total, 'unread': unread, 'muted_unread': mutedUnread, 'mentions': mentions, 'people':
-      people, 'badge': badge, 'cursor': cursor, 'removed': removed, 'more_changes': moreChanges, 'too_old': tooOld,
-      'partial': partial, 'next': next}));
+      removed, bool? moreChanges, bool? tooOld, bool? partial, int? threadMentions, String? next}) :
+      super(fieldsOf({'conversations': conversations, 'total': total, 'unread': unread, 'muted_unread': mutedUnread,
+      'mentions': mentions, 'people': people, 'badge': badge, 'cursor': cursor, 'removed': removed, 'more_changes':
+      moreChanges, 'too_old': tooOld, 'partial': partial, 'thread_mentions': threadMentions, 'next': next}));
   const ConversationsPage.fromJson(super.json);
   List<Conversation> get conversations => readList(json['conversations'], (x) => Conversation.fromJson(x as Json));
   /// The number of conversations on all pages of this list.
@@ -772,6 +795,8 @@ final class ConversationsPage extends Model {
   /// A part of the cluster is unavailable. The rows of its conversations may be out of date and lack their last
   /// message, so the order, the filters and the totals may be wrong, too.
   bool? get partial => json['partial'] == null ? null : json['partial'] as bool;
+  /// The sum of `thread_mentions` over all pages.
+  int? get threadMentions => json['thread_mentions'] == null ? null : json['thread_mentions'] as int;
   /// The `page` of the next request. It is left out on the last page.
   String? get next => json['next'] == null ? null : json['next'] as String;
 }
@@ -1135,6 +1160,19 @@ final class LinkList extends Model {
   List<RoomLink> get links => readList(json['links'], (x) => RoomLink.fromJson(x as Json));
 }
 
+/// Remove the messages of this user from the screen of a live room.
+final class LiveCleared extends Model {
+  LiveCleared({required String conversation, required String userId, required int since, required int until}) :
+      super(fieldsOf({'conversation': conversation, 'user_id': userId, 'since': since, 'until': until}));
+  const LiveCleared.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  String get userId => json['user_id'] as String;
+  /// Only messages from this time on.
+  int get since => json['since'] as int;
+  /// Only messages up to this time.
+  int get until => json['until'] as int;
+}
+
 /// A place on Earth.
 final class Location extends Model {
   Location({required num latitude, required num longitude, required String label}) : super(fieldsOf({'latitude':
@@ -1189,6 +1227,21 @@ final class Member extends Model {
   String? get appRole => json['app_role'] == null ? null : json['app_role'] as String;
   /// The member does not belong to the room's tenant.
   bool? get outsider => json['outsider'] == null ? null : json['outsider'] as bool;
+}
+
+/// Members of a watched room have come, gone, or got another role.
+final class MemberChanges extends Model {
+  MemberChanges({required String conversation, required List<Member> members, required List<String> left, required
+      int total}) : super(fieldsOf({'conversation': conversation, 'members': members, 'left': left, 'total':
+      total}));
+  const MemberChanges.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  /// The new and the changed members, without their cursors and mutes.
+  List<Member> get members => readList(json['members'], (x) => Member.fromJson(x as Json));
+  /// The ids of the users who are no longer members.
+  List<String> get left => readList(json['left'], (x) => x as String);
+  /// The number of members.
+  int get total => json['total'] as int;
 }
 
 /// One page of the members of a room, and the room's settings.
@@ -1318,12 +1371,14 @@ final class OnlineTimes extends Model {
 
 /// The profiles of the users that the request named or found.
 final class PeoplePage extends Model {
-  PeoplePage({required List<Profile> people, bool? incomplete}) : super(fieldsOf({'people': people, 'incomplete':
-      incomplete}));
+  PeoplePage({required List<Profile> people, bool? incomplete, List<String>? closed}) : super(fieldsOf({'people':
+      people, 'incomplete': incomplete, 'closed': closed}));
   const PeoplePage.fromJson(super.json);
   List<Profile> get people => readList(json['people'], (x) => Profile.fromJson(x as Json));
   /// A search in a directory may have further hits. More letters or words find them.
   bool? get incomplete => json['incomplete'] == null ? null : json['incomplete'] as bool;
+  /// In a push: the users whose accounts were closed. The client forgets their profiles.
+  List<String>? get closed => json['closed'] == null ? null : readList(json['closed'], (x) => x as String);
 }
 
 /// A part of a growing message.
@@ -1450,9 +1505,9 @@ final class Problem extends Model {
 /// The public profile of a user.
 final class Profile extends Model {
   Profile({required String userId, required String name, required String displayName, required String avatar,
-      required bool service, String? id, Json? data, List<String>? can, String? avatarUrl}) :
+      required bool service, String? id, Json? data, List<String>? can, bool? avatarTrusted, String? avatarUrl}) :
       super(fieldsOf({'user_id': userId, 'name': name, 'display_name': displayName, 'avatar': avatar, 'service':
-      service, 'id': id, 'data': data, 'can': can, 'avatar_url': avatarUrl}));
+      service, 'id': id, 'data': data, 'can': can, 'avatar_trusted': avatarTrusted, 'avatar_url': avatarUrl}));
   const Profile.fromJson(super.json);
   String get userId => json['user_id'] as String;
   String get name => json['name'] as String;
@@ -1468,6 +1523,9 @@ final class Profile extends Model {
   Json? get data => json['data'] == null ? null : json['data'] as Json;
   /// The rights that the user has. Only one's own profile shows them.
   List<String>? get can => json['can'] == null ? null : readList(json['can'], (x) => x as String);
+  /// A backend has set the avatar. Without this, a client should load its URL only with the app's consent, because
+  /// the host sees each reader.
+  bool? get avatarTrusted => json['avatar_trusted'] == null ? null : json['avatar_trusted'] as bool;
   /// The address at which the node serves the picture that the user has uploaded.
   String? get avatarUrl => json['avatar_url'] == null ? null : json['avatar_url'] as String;
 }
@@ -1592,6 +1650,21 @@ final class Reactor extends Model {
   List<int>? get chosen => json['chosen'] == null ? null : readList(json['chosen'], (x) => x as int);
 }
 
+/// The part of a row of the list that changes when the user reads. A field that is left out is 0.
+final class ReadCounts extends Model {
+  ReadCounts({required String conversation, required int head, required int read, int? unread, int? mentions, int?
+      unreadFrom}) : super(fieldsOf({'conversation': conversation, 'head': head, 'read': read, 'unread': unread,
+      'mentions': mentions, 'unread_from': unreadFrom}));
+  const ReadCounts.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  /// The counts are those of the row with this `head`.
+  int get head => json['head'] as int;
+  int get read => json['read'] as int;
+  int? get unread => json['unread'] == null ? null : json['unread'] as int;
+  int? get mentions => json['mentions'] == null ? null : json['mentions'] as int;
+  int? get unreadFrom => json['unread_from'] == null ? null : json['unread_from'] as int;
+}
+
 /// The members who have received and read a message, apart from its sender.
 final class ReadersPage extends Model {
   ReadersPage({required String conversation, required int seq, required int members, required int delivered,
@@ -1646,6 +1719,14 @@ final class ReportList extends Model {
   const ReportList.fromJson(super.json);
   /// The reports, oldest first.
   List<Report> get reports => readList(json['reports'], (x) => Report.fromJson(x as Json));
+}
+
+/// The user's name or the room's id that an app's id or key stands for.
+final class Resolved extends Model {
+  Resolved({String? name, String? room}) : super(fieldsOf({'name': name, 'room': room}));
+  const Resolved.fromJson(super.json);
+  String? get name => json['name'] == null ? null : json['name'] as String;
+  String? get room => json['room'] == null ? null : json['room'] as String;
 }
 
 /// The limits on how long messages are kept. A message that is beyond either limit is deleted.
@@ -1748,12 +1829,13 @@ final class Room extends Model {
   Room({required String room, required String title, required int created, required String access, required bool
       live, required bool dissolved, bool? managed, String? history, String? key, List<String>? tags, String?
       directory, Json? data, bool? sealed, bool? sealable, String? tenant, String? type, List<String>? can, String?
-      announcement, int? picture, int? active, bool? threadsApart, List<String>? limited, String? pictureUrl}) :
-      super(fieldsOf({'room': room, 'title': title, 'created': created, 'access': access, 'live': live, 'dissolved':
-      dissolved, 'managed': managed, 'history': history, 'key': key, 'tags': tags, 'directory': directory, 'data':
-      data, 'sealed': sealed, 'sealable': sealable, 'tenant': tenant, 'type': type, 'can': can, 'announcement':
-      announcement, 'picture': picture, 'active': active, 'threads_apart': threadsApart, 'limited': limited,
-      'picture_url': pictureUrl}));
+      announcement, int? picture, int? active, bool? threadsApart, List<String>? limited, int? members, bool?
+      watchable, int? viewers, int? sortTime, String? pictureUrl}) : super(fieldsOf({'room': room, 'title': title,
+      'created': created, 'access': access, 'live': live, 'dissolved': dissolved, 'managed': managed, 'history':
+      history, 'key': key, 'tags': tags, 'directory': directory, 'data': data, 'sealed': sealed, 'sealable':
+      sealable, 'tenant': tenant, 'type': type, 'can': can, 'announcement': announcement, 'picture': picture,
+      'active': active, 'threads_apart': threadsApart, 'limited': limited, 'members': members, 'watchable':
+      watchable, 'viewers': viewers, 'sort_time': sortTime, 'picture_url': pictureUrl}));
   const Room.fromJson(super.json);
   String get room => json['room'] as String;
   String get title => json['title'] as String;
@@ -1794,6 +1876,14 @@ final class Room extends Model {
   /// The features that the room's size limits now: push, notices, rings, readers, typing or receipts. Only
   /// `get_room` has this field.
   List<String>? get limited => json['limited'] == null ? null : readList(json['limited'], (x) => x as String);
+  /// The number of members. Only `get_room` and `browse_rooms` give it.
+  int? get members => json['members'] == null ? null : json['members'] as int;
+  /// Non-members may watch the room. Only `get_room` and `browse_rooms` give it.
+  bool? get watchable => json['watchable'] == null ? null : json['watchable'] as bool;
+  /// The approximate number of connections that watch the room. Only `get_room` gives it.
+  int? get viewers => json['viewers'] == null ? null : json['viewers'] as int;
+  /// The time by which `query_rooms` orders the room: that of its last message.
+  int? get sortTime => json['sort_time'] == null ? null : json['sort_time'] as int;
   /// The address at which the node serves the picture.
   String? get pictureUrl => json['picture_url'] == null ? null : json['picture_url'] as String;
 }
@@ -1993,21 +2083,25 @@ final class ServerFrame extends Model {
       readers, Message? live, Dropped? dropped, DeviceList? devices, Profile? profile, OnlineTimes? onlineTimes,
       Found? found, RoomsPage? rooms, Privacy? privacy, Invitation? invitation, InvitationsPage? invitations,
       LinkList? links, RoomLogPage? roomLog, Message? logged, Device? deviceAdded, ReportList? reports, Grown?
-      grown, Piece? piece, Room? room, PeoplePage? people, KeyLog? keyLog, ReactionsPage? reactions, ThreadsPage?
-      threads, Thread? thread, PushState? push, CanChange? can, Tally? tally, Signal? signal, Scheduled? scheduled,
-      ScheduledPage? scheduledPage, FoundAll? foundAll, UnreadThreadsPage? unreadThreads}) : super(fieldsOf({'id':
-      id, 'message': message, 'sent': sent, 'done': done, 'error': error, 'welcome': welcome, 'session': session,
-      'conversations': conversations, 'history': history, 'change': change, 'members': members, 'conversation':
-      conversation, 'receipt': receipt, 'closing': closing, 'ping': ping, 'pong': pong, 'versions': versions,
-      'hidden': hidden, 'typing': typing, 'file_state': fileState, 'file_piece': filePiece, 'contact': contact,
-      'contacts': contacts, 'presence': presence, 'presences': presences, 'presence_forgotten': presenceForgotten,
-      'readers': readers, 'live': live, 'dropped': dropped, 'devices': devices, 'profile': profile, 'online_times':
-      onlineTimes, 'found': found, 'rooms': rooms, 'privacy': privacy, 'invitation': invitation, 'invitations':
-      invitations, 'links': links, 'room_log': roomLog, 'logged': logged, 'device_added': deviceAdded, 'reports':
-      reports, 'grown': grown, 'piece': piece, 'room': room, 'people': people, 'key_log': keyLog, 'reactions':
-      reactions, 'threads': threads, 'thread': thread, 'push': push, 'can': can, 'tally': tally, 'signal': signal,
-      'scheduled': scheduled, 'scheduled_page': scheduledPage, 'found_all': foundAll, 'unread_threads':
-      unreadThreads}));
+      grown, Piece? piece, Resolved? resolved, Room? room, PeoplePage? people, KeyLog? keyLog, ReactionsPage?
+      reactions, ThreadsPage? threads, Thread? thread, PushState? push, CanChange? can, Tally? tally, Signal?
+      signal, Scheduled? scheduled, ScheduledPage? scheduledPage, FoundAll? foundAll, UnreadThreadsPage?
+      unreadThreads, ActiveRooms? activeRooms, ReadCounts? counts, Watching? watching, Watched? watched, WatchGap?
+      watchGap, WatchEnded? watchEnded, Viewers? viewers, MemberChanges? memberChanges, LiveCleared? liveCleared}) :
+      super(fieldsOf({'id': id, 'message': message, 'sent': sent, 'done': done, 'error': error, 'welcome': welcome,
+      'session': session, 'conversations': conversations, 'history': history, 'change': change, 'members': members,
+      'conversation': conversation, 'receipt': receipt, 'closing': closing, 'ping': ping, 'pong': pong, 'versions':
+      versions, 'hidden': hidden, 'typing': typing, 'file_state': fileState, 'file_piece': filePiece, 'contact':
+      contact, 'contacts': contacts, 'presence': presence, 'presences': presences, 'presence_forgotten':
+      presenceForgotten, 'readers': readers, 'live': live, 'dropped': dropped, 'devices': devices, 'profile':
+      profile, 'online_times': onlineTimes, 'found': found, 'rooms': rooms, 'privacy': privacy, 'invitation':
+      invitation, 'invitations': invitations, 'links': links, 'room_log': roomLog, 'logged': logged, 'device_added':
+      deviceAdded, 'reports': reports, 'grown': grown, 'piece': piece, 'resolved': resolved, 'room': room, 'people':
+      people, 'key_log': keyLog, 'reactions': reactions, 'threads': threads, 'thread': thread, 'push': push, 'can':
+      can, 'tally': tally, 'signal': signal, 'scheduled': scheduled, 'scheduled_page': scheduledPage, 'found_all':
+      foundAll, 'unread_threads': unreadThreads, 'active_rooms': activeRooms, 'counts': counts, 'watching':
+      watching, 'watched': watched, 'watch_gap': watchGap, 'watch_ended': watchEnded, 'viewers': viewers,
+      'member_changes': memberChanges, 'live_cleared': liveCleared}));
   const ServerFrame.fromJson(super.json);
   /// The id of the request that the frame answers. A push has none.
   int? get id => json['id'] == null ? null : json['id'] as int;
@@ -2078,7 +2172,9 @@ final class ServerFrame extends Model {
   Grown? get grown => json['grown'] == null ? null : Grown.fromJson(json['grown'] as Json);
   /// A part of a growing message. The node also pushes it while a message grows, and it is not acknowledged.
   Piece? get piece => json['piece'] == null ? null : Piece.fromJson(json['piece'] as Json);
+  Resolved? get resolved => json['resolved'] == null ? null : Resolved.fromJson(json['resolved'] as Json);
   Room? get room => json['room'] == null ? null : Room.fromJson(json['room'] as Json);
+  /// The node also pushes this to a device that has logged in with `profiles`.
   PeoplePage? get people => json['people'] == null ? null : PeoplePage.fromJson(json['people'] as Json);
   KeyLog? get keyLog => json['key_log'] == null ? null : KeyLog.fromJson(json['key_log'] as Json);
   ReactionsPage? get reactions => json['reactions'] == null ? null : ReactionsPage.fromJson(json['reactions'] as Json);
@@ -2097,6 +2193,18 @@ final class ServerFrame extends Model {
   ScheduledPage? get scheduledPage => json['scheduled_page'] == null ? null : ScheduledPage.fromJson(json['scheduled_page'] as Json);
   FoundAll? get foundAll => json['found_all'] == null ? null : FoundAll.fromJson(json['found_all'] as Json);
   UnreadThreadsPage? get unreadThreads => json['unread_threads'] == null ? null : UnreadThreadsPage.fromJson(json['unread_threads'] as Json);
+  ActiveRooms? get activeRooms => json['active_rooms'] == null ? null : ActiveRooms.fromJson(json['active_rooms'] as Json);
+  /// The node also pushes this to a device that has logged in with `compact`.
+  ReadCounts? get counts => json['counts'] == null ? null : ReadCounts.fromJson(json['counts'] as Json);
+  /// The node also pushes this after it has checked a watch again. Changes of the members may have been missed
+  /// then.
+  Watching? get watching => json['watching'] == null ? null : Watching.fromJson(json['watching'] as Json);
+  Watched? get watched => json['watched'] == null ? null : Watched.fromJson(json['watched'] as Json);
+  WatchGap? get watchGap => json['watch_gap'] == null ? null : WatchGap.fromJson(json['watch_gap'] as Json);
+  WatchEnded? get watchEnded => json['watch_ended'] == null ? null : WatchEnded.fromJson(json['watch_ended'] as Json);
+  Viewers? get viewers => json['viewers'] == null ? null : Viewers.fromJson(json['viewers'] as Json);
+  MemberChanges? get memberChanges => json['member_changes'] == null ? null : MemberChanges.fromJson(json['member_changes'] as Json);
+  LiveCleared? get liveCleared => json['live_cleared'] == null ? null : LiveCleared.fromJson(json['live_cleared'] as Json);
 }
 
 /// The device is now logged in.
@@ -2291,6 +2399,68 @@ final class VersionsPage extends Model {
   List<Message> get messages => readList(json['messages'], (x) => Message.fromJson(x as Json));
 }
 
+/// The approximate number of connections that watch a room has changed.
+final class Viewers extends Model {
+  Viewers({required String conversation, required int count}) : super(fieldsOf({'conversation': conversation,
+      'count': count}));
+  const Viewers.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  int get count => json['count'] as int;
+}
+
+/// The user may no longer watch the room.
+final class WatchEnded extends Model {
+  WatchEnded({required String conversation, required ErrorInfo error}) : super(fieldsOf({'conversation':
+      conversation, 'error': error}));
+  const WatchEnded.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  /// The error with which the node would refuse a new `watch`.
+  ErrorInfo get error => ErrorInfo.fromJson(json['error'] as Json);
+}
+
+/// A watcher has missed these records, which may include edits and recalls of earlier messages.
+final class WatchGap extends Model {
+  WatchGap({required String conversation, required int from, required int to}) : super(fieldsOf({'conversation':
+      conversation, 'from': from, 'to': to}));
+  const WatchGap.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  int get from => json['from'] as int;
+  int get to => json['to'] as int;
+}
+
+/// New records of a room that a non-member watches. Do not acknowledge them.
+final class Watched extends Model {
+  Watched({required String conversation, required List<Message> messages, List<Profile>? people}) :
+      super(fieldsOf({'conversation': conversation, 'messages': messages, 'people': people}));
+  const Watched.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  /// Oldest first. Events about members are left out, so seqs may be skipped.
+  List<Message> get messages => readList(json['messages'], (x) => Message.fromJson(x as Json));
+  /// The profiles of their senders.
+  List<Profile>? get people => json['people'] == null ? null : readList(json['people'], (x) => Profile.fromJson(x as Json));
+}
+
+/// The state of a watch.
+final class Watching extends Model {
+  Watching({required String conversation, required int head, required int first, required bool member, required int
+      viewers, required int members, required List<String> can}) : super(fieldsOf({'conversation': conversation,
+      'head': head, 'first': first, 'member': member, 'viewers': viewers, 'members': members, 'can': can}));
+  const Watching.fromJson(super.json);
+  String get conversation => json['conversation'] as String;
+  /// The records after this seq come as `watched`.
+  int get head => json['head'] as int;
+  /// The lowest seq that a non-member may read from the history while the watch lasts.
+  int get first => json['first'] as int;
+  /// The user is a member, so the records come as ordinary messages and not as `watched`.
+  bool get member => json['member'] as bool;
+  /// The approximate number of connections that watch the room.
+  int get viewers => json['viewers'] as int;
+  /// The number of members.
+  int get members => json['members'] as int;
+  /// The permissions that the user has in the room.
+  List<String> get can => readList(json['can'], (x) => x as String);
+}
+
 /// The node's limits and features.
 final class Welcome extends Model {
   Welcome({required int version, required String agent, required int maxFrameBytes, required int maxTextBytes,
@@ -2354,6 +2524,20 @@ final class AskPresenceRequest extends Request<PresenceList> {
   String? get wish => json['wish'] == null ? null : json['wish'] as String;
   @override String get requestName => 'ask_presence';
   @override PresenceList? answerIn(ServerFrame frame) => frame.presences;
+}
+
+/// Lists the open rooms of a directory, with member counts.
+final class BrowseRoomsRequest extends Request<ActiveRooms> {
+  BrowseRoomsRequest({String? directory, String? page, int? limit}) : super(fieldsOf({'directory': directory,
+      'page': page, 'limit': limit}));
+  /// Only services name a directory; users browse the one in which they are listed.
+  String? get directory => json['directory'] == null ? null : json['directory'] as String;
+  /// The `next` of the previous answer. Leave it out to get the first page.
+  String? get page => json['page'] == null ? null : json['page'] as String;
+  /// The greatest number of rooms on the page, up to 256. The default is 50.
+  int? get limit => json['limit'] == null ? null : json['limit'] as int;
+  @override String get requestName => 'browse_rooms';
+  @override ActiveRooms? answerIn(ServerFrame frame) => frame.activeRooms;
 }
 
 /// Sends, withdraws or answers a contact request, removes a contact, blocks or unblocks a user, or sets a remark.
@@ -2434,11 +2618,11 @@ final class ChangeRoomRequest extends Request<Change> {
   ChangeRoomRequest({required String room, String? title, String? announcement, String? access, bool? quiet, String?
       owner, bool? dissolve, RetentionInput? keep, bool? claim, String? inviters, int? slow, int? newcomers, String?
       history, bool? managed, Json? data, List<String>? tags, String? directory, bool? sealable, bool?
-      membersMentionAll, String? type, String? picture}) : super(fieldsOf({'room': room, 'title': title,
-      'announcement': announcement, 'access': access, 'quiet': quiet, 'owner': owner, 'dissolve': dissolve, 'keep':
-      keep, 'claim': claim, 'inviters': inviters, 'slow': slow, 'newcomers': newcomers, 'history': history,
+      membersMentionAll, String? type, String? picture, bool? ifChanged}) : super(fieldsOf({'room': room, 'title':
+      title, 'announcement': announcement, 'access': access, 'quiet': quiet, 'owner': owner, 'dissolve': dissolve,
+      'keep': keep, 'claim': claim, 'inviters': inviters, 'slow': slow, 'newcomers': newcomers, 'history': history,
       'managed': managed, 'data': data, 'tags': tags, 'directory': directory, 'sealable': sealable,
-      'members_mention_all': membersMentionAll, 'type': type, 'picture': picture}));
+      'members_mention_all': membersMentionAll, 'type': type, 'picture': picture, 'if_changed': ifChanged}));
   String get room => json['room'] as String;
   String? get title => json['title'] == null ? null : json['title'] as String;
   /// A text that all members see. An empty text removes the announcement.
@@ -2483,6 +2667,8 @@ final class ChangeRoomRequest extends Request<Change> {
   String? get type => json['type'] == null ? null : json['type'] as String;
   /// A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture.
   String? get picture => json['picture'] == null ? null : json['picture'] as String;
+  /// Stores no event if the setting has this value already. A picture always counts as changed.
+  bool? get ifChanged => json['if_changed'] == null ? null : json['if_changed'] as bool;
   @override String get requestName => 'change_room';
   @override Change? answerIn(ServerFrame frame) => frame.change;
 }
@@ -2502,6 +2688,19 @@ final class ChangeThreadRequest extends Request<Thread> {
   bool? get following => json['following'] == null ? null : json['following'] as bool;
   @override String get requestName => 'change_thread';
   @override Thread? answerIn(ServerFrame frame) => frame.thread;
+}
+
+/// Takes messages of a live room off the screens of its members.
+final class ClearLiveRequest extends Request<Json> {
+  ClearLiveRequest({required String room, required List<String> members, int? time}) : super(fieldsOf({'room': room,
+      'members': members, 'time': time}));
+  String get room => json['room'] as String;
+  /// The authors of the messages.
+  List<String> get members => readList(json['members'], (x) => x as String);
+  /// The `time` of one message. Without it, all messages of the authors are cleared.
+  int? get time => json['time'] == null ? null : json['time'] as int;
+  @override String get requestName => 'clear_live';
+  @override Json? answerIn(ServerFrame frame) => frame.done;
 }
 
 /// Closes the named account, or without a name the user's own. Nobody can log in to it any more, and the user
@@ -2530,10 +2729,11 @@ final class ContactsRequest extends Request<ContactsPage> {
 /// Lists the user's conversations.
 final class ConversationsRequest extends Request<ConversationsPage> {
   ConversationsRequest({int? limit, List<String>? with_, String? tag, bool? unread, bool? withCursor, String?
-      changedSince, List<String>? tags, String? title, bool? current, bool? previews, String? which, String? page})
-      : super(fieldsOf({'limit': limit, 'with': with_, 'tag': tag, 'unread': unread, 'with_cursor': withCursor,
-      'changed_since': changedSince, 'tags': tags, 'title': title, 'current': current, 'previews': previews,
-      'which': which, 'page': page}));
+      changedSince, List<String>? tags, String? title, bool? current, bool? previews, bool? compact, bool?
+      bySortTime, String? which, String? page}) : super(fieldsOf({'limit': limit, 'with': with_, 'tag': tag,
+      'unread': unread, 'with_cursor': withCursor, 'changed_since': changedSince, 'tags': tags, 'title': title,
+      'current': current, 'previews': previews, 'compact': compact, 'by_sort_time': bySortTime, 'which': which,
+      'page': page}));
   /// The greatest number of conversations on the page, up to 256.
   int? get limit => json['limit'] == null ? null : json['limit'] as int;
   /// With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it
@@ -2557,6 +2757,10 @@ final class ConversationsRequest extends Request<ConversationsPage> {
   bool? get current => json['current'] == null ? null : json['current'] as bool;
   /// Each row includes its `preview`. It needs the feature `exact_list`.
   bool? get previews => json['previews'] == null ? null : json['previews'] as bool;
+  /// Each row includes its `preview`, and no `last`. It needs the feature `compact`.
+  bool? get compact => json['compact'] == null ? null : json['compact'] as bool;
+  /// Orders and pages the list by `sort_time`, and not by `active`. Over HTTP this is the default.
+  bool? get bySortTime => json['by_sort_time'] == null ? null : json['by_sort_time'] as bool;
   /// The list to read. The default is `shown`. See [ConversationList].
   String? get which => json['which'] == null ? null : json['which'] as String;
   /// The `next` of the previous answer. Leave it out to get the first page.
@@ -2770,9 +2974,10 @@ final class HideRequest extends Request<Json> {
 /// Reads a range of messages by seq or by time, oldest first.
 final class HistoryRequest extends Request<HistoryPage> {
   HistoryRequest({required String conversation, int? from, int? to, int? limit, bool? back, int? since, int? until,
-      bool? shared, List<String>? with_, int? thread, bool? pinned, bool? folded}) : super(fieldsOf({'conversation':
-      conversation, 'from': from, 'to': to, 'limit': limit, 'back': back, 'since': since, 'until': until, 'shared':
-      shared, 'with': with_, 'thread': thread, 'pinned': pinned, 'folded': folded}));
+      bool? shared, List<String>? with_, int? thread, bool? pinned, bool? folded, String? skip}) :
+      super(fieldsOf({'conversation': conversation, 'from': from, 'to': to, 'limit': limit, 'back': back, 'since':
+      since, 'until': until, 'shared': shared, 'with': with_, 'thread': thread, 'pinned': pinned, 'folded': folded,
+      'skip': skip}));
   String get conversation => json['conversation'] as String;
   /// The lowest seq of the range.
   int? get from => json['from'] == null ? null : json['from'] as int;
@@ -2798,6 +3003,8 @@ final class HistoryRequest extends Request<HistoryPage> {
   /// The page has only the messages and events of the timeline, with the reader's own reactions. The records of
   /// edits, reactions and recalls are left out. It needs the feature `exact_list`.
   bool? get folded => json['folded'] == null ? null : json['folded'] as bool;
+  /// The events that a folded page leaves out. See [SkippedEvents].
+  String? get skip => json['skip'] == null ? null : json['skip'] as String;
   @override String get requestName => 'history';
   @override HistoryPage? answerIn(ServerFrame frame) => frame.history;
 }
@@ -2913,8 +3120,9 @@ final class ListScheduledRequest extends Request<ScheduledPage> {
 
 /// Lists the members of a room, and shows its settings.
 final class MembersRequest extends Request<MembersPage> {
-  MembersRequest({required String room, String? page, int? limit, String? which, List<String>? with_}) :
-      super(fieldsOf({'room': room, 'page': page, 'limit': limit, 'which': which, 'with': with_}));
+  MembersRequest({required String room, String? page, int? limit, String? which, List<String>? with_, String?
+      prefix}) : super(fieldsOf({'room': room, 'page': page, 'limit': limit, 'which': which, 'with': with_,
+      'prefix': prefix}));
   String get room => json['room'] as String;
   /// The `next` of the previous answer. Leave it out to get the first page.
   String? get page => json['page'] == null ? null : json['page'] as String;
@@ -2925,6 +3133,9 @@ final class MembersRequest extends Request<MembersPage> {
   /// With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it
   /// includes the app's data of memberships and profiles.
   List<String>? get with_ => json['with'] == null ? null : readList(json['with'], (x) => x as String);
+  /// Lists only the members whose name or display name has words that begin with these. The page includes their
+  /// profiles.
+  String? get prefix => json['prefix'] == null ? null : json['prefix'] as String;
   @override String get requestName => 'members';
   @override MembersPage? answerIn(ServerFrame frame) => frame.members;
 }
@@ -3032,7 +3243,7 @@ final class ReadRequest extends Request<Conversation> {
   ReadRequest({required String conversation, required int seq}) : super(fieldsOf({'conversation': conversation,
       'seq': seq}));
   String get conversation => json['conversation'] as String;
-  /// The seq of the message, which is its number in the conversation.
+  /// The seq of the last message that the user has read.
   int get seq => json['seq'] as int;
   @override String get requestName => 'read';
   @override Conversation? answerIn(ServerFrame frame) => frame.conversation;
@@ -3087,6 +3298,16 @@ final class ReportsRequest extends Request<ReportList> {
   ReportsRequest() : super(const {});
   @override String get requestName => 'reports';
   @override ReportList? answerIn(ServerFrame frame) => frame.reports;
+}
+
+/// Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. For an API key,
+/// the user or room need not exist. A user can resolve only the key of a room of which they are a member, or
+/// which their directory lists.
+final class ResolveRequest extends Request<Resolved> {
+  ResolveRequest({String? text}) : super(fieldsOf({'text': text}));
+  String? get text => json['text'] == null ? null : json['text'] as String;
+  @override String get requestName => 'resolve';
+  @override Resolved? answerIn(ServerFrame frame) => frame.resolved;
 }
 
 /// Logs devices out for good. Their tokens become invalid, and their connections are closed.
@@ -3294,8 +3515,9 @@ final class SetProfileRequest extends Request<Json> {
 /// removes the device's tokens.
 final class SetPushRequest extends Request<PushState> {
   SetPushRequest({String? app, String? token, String? fid, PushSubscriptionInput? subscription, bool? voip, bool?
-      hideText, bool? dataOnly, PushWordsInput? words}) : super(fieldsOf({'app': app, 'token': token, 'fid': fid,
-      'subscription': subscription, 'voip': voip, 'hide_text': hideText, 'data_only': dataOnly, 'words': words}));
+      hideText, bool? dataOnly, PushWordsInput? words, bool? threadMentions}) : super(fieldsOf({'app': app, 'token':
+      token, 'fid': fid, 'subscription': subscription, 'voip': voip, 'hide_text': hideText, 'data_only': dataOnly,
+      'words': words, 'thread_mentions': threadMentions}));
   /// The name of the push app, which the operator chose when adding its credentials.
   String? get app => json['app'] == null ? null : json['app'] as String;
   /// The device token of APNs in hexadecimal digits, or the registration token of FCM. A request has exactly one of
@@ -3311,6 +3533,8 @@ final class SetPushRequest extends Request<PushState> {
   /// FCM sends data messages to this Android device, and the app shows the notifications itself.
   bool? get dataOnly => json['data_only'] == null ? null : json['data_only'] as bool;
   PushWordsInput? get words => json['words'] == null ? null : PushWordsInput.fromJson(json['words'] as Json);
+  /// The badge of this device also counts mentions in thread-only replies.
+  bool? get threadMentions => json['thread_mentions'] == null ? null : json['thread_mentions'] as bool;
   @override String get requestName => 'set_push';
   @override PushState? answerIn(ServerFrame frame) => frame.push;
 }
@@ -3399,6 +3623,14 @@ final class UnscheduleRequest extends Request<Scheduled> {
   @override Scheduled? answerIn(ServerFrame frame) => frame.scheduled;
 }
 
+/// Ends a watch.
+final class UnwatchRequest extends Request<Json> {
+  UnwatchRequest({required String conversation}) : super(fieldsOf({'conversation': conversation}));
+  String get conversation => json['conversation'] as String;
+  @override String get requestName => 'unwatch';
+  @override Json? answerIn(ServerFrame frame) => frame.done;
+}
+
 /// Lists the original of a message and its edits.
 final class VersionsRequest extends Request<VersionsPage> {
   VersionsRequest({required String conversation, required int seq}) : super(fieldsOf({'conversation': conversation,
@@ -3421,4 +3653,13 @@ final class VoteRequest extends Request<Tally> {
   List<int> get options => readList(json['options'], (x) => x as int);
   @override String get requestName => 'vote';
   @override Tally? answerIn(ServerFrame frame) => frame.tally;
+}
+
+/// Shows a room live on this connection. A non-member gets its new records, and everybody gets the viewer count
+/// and, with the permission `see_members`, changes of the members.
+final class WatchRequest extends Request<Watching> {
+  WatchRequest({required String conversation}) : super(fieldsOf({'conversation': conversation}));
+  String get conversation => json['conversation'] as String;
+  @override String get requestName => 'watch';
+  @override Watching? answerIn(ServerFrame frame) => frame.watching;
 }

@@ -87,6 +87,9 @@ internal const val MAX_MEMBERS_WITH_RECEIPTS = 32
 /** A view or a list that stays behind asks the node no more often. */
 internal const val REFRESH_PAUSE = 200L
 
+/** A new sender's profile is asked for if the node has not pushed it in this time. */
+internal const val PROFILE_PATIENCE = 250L
+
 /** A node passes `typing` on every 2 s at most. */
 internal const val TYPING_LASTS = 6000L
 
@@ -138,8 +141,11 @@ internal const val JOURNAL_SLACK = 262_144
 /** These requests take a page's worth of credit for their answers. */
 internal val PAGED_REQUESTS = setOf(
     "accounts",
+    "app_words",
     "ask_presence",
+    "audit_records",
     "blocks",
+    "browse_rooms",
     "cases",
     "chats",
     "contacts",

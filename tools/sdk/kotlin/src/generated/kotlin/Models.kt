@@ -148,6 +148,22 @@ object ConversationList {
 }
 
 /**
+ * A deletion ends at `deleted`, and an erasure at `erased`.
+ * Later releases may add values.
+ */
+object DeletionState {
+    const val DELETING = "deleting"
+    /** No request returns the data. It stays on disk until a compaction or an erasure. */
+    const val DELETED = "deleted"
+    const val ERASING = "erasing"
+    /** All is erased except what `retained_by` names. It becomes `erased` once that is gone. */
+    const val RETAINED = "retained"
+    const val ERASED = "erased"
+    /** The tenant is suspended until `delete_at`, and the deletion can still be cancelled. */
+    const val SCHEDULED = "scheduled"
+}
+
+/**
  * Whether a message has passed a step. A pending step may still come, and of an unknown one the node has no
  * record.
  * Later releases may add values.
@@ -178,7 +194,7 @@ object DeviceKind {
 object ErasureState {
     const val PENDING = "pending"
     const val ERASED = "erased"
-    /** All is erased except what `retained_by` names. Repeat the erasure once that is gone. */
+    /** All is erased except what `retained_by` names. It becomes `erased` once that is gone. */
     const val RETAINED = "retained"
 }
 
@@ -528,6 +544,15 @@ object Reason {
 }
 
 /**
+ * Whether people may create accounts with a name and a password.
+ * Later releases may add values.
+ */
+object Registration {
+    const val OPEN = "open"
+    const val CLOSED = "closed"
+}
+
+/**
  * The way in which an account was created.
  * Later releases may add values.
  */
@@ -581,6 +606,17 @@ object ScheduledState {
     /** The sender was not allowed to send it when it was due. */
     const val REFUSED = "refused"
     const val CANCELLED = "cancelled"
+}
+
+/**
+ * `hidden` are the events `members_changed`, and `members` all events about members.
+ * Later releases may add values.
+ */
+object SkippedEvents {
+    const val NONE = "none"
+    const val HIDDEN = "hidden"
+    const val MEMBERS = "members"
+    const val EVENTS = "events"
 }
 
 /**
@@ -686,16 +722,30 @@ data class Account(
     val tenant: String? = null,
     /** The name of the user's profile of rights, if a backend has given one. */
     val rights: String? = null,
+    /** A backend has deactivated the account. */
+    val deactivated: Boolean? = null,
+    /** The user moderates the watchable rooms of their tenant. */
+    val moderator: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
         confined: Boolean?, directory: String?) : this(name, service, created, lastSeen, locked, id, confined,
-        directory, null, null, null, null)
+        directory, null, null, null, null, null, null)
 
     fun copy(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
         confined: Boolean?, directory: String?): Account = copy(name, service, created, lastSeen, locked, id,
-        confined, directory, lockedUntil, lockedByApp, tenant, rights)
+        confined, directory, lockedUntil, lockedByApp, tenant, rights, deactivated, moderator)
+
+    constructor(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
+        confined: Boolean?, directory: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, tenant: String?,
+        rights: String?) : this(name, service, created, lastSeen, locked, id, confined, directory, lockedUntil,
+        lockedByApp, tenant, rights, null, null)
+
+    fun copy(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
+        confined: Boolean?, directory: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, tenant: String?,
+        rights: String?): Account = copy(name, service, created, lastSeen, locked, id, confined, directory,
+        lockedUntil, lockedByApp, tenant, rights, deactivated, moderator)
 }
 
 /** One page of all accounts. */
@@ -774,6 +824,56 @@ data class AnnotationInput @JvmOverloads constructor(
     var picture: Boolean? = null,
     /** The address at which the node serves the picture. */
     @SerialName("picture_url") var pictureUrl: String? = null,
+)
+
+/** The settings of the whole app. */
+@Serializable
+data class AppSettings(
+    /** With `closed`, only backends, operators and JWTs create accounts. See [Registration]. */
+    val registration: String,
+    /** The visibility of new users' presence, until they change it. See [Visibility]. */
+    val presence: String,
+    /** Turns on the search for messages, and indexes the earlier ones. */
+    val search: Boolean,
+    /** The directory of new users and rooms outside of tenants. Users who register get none. */
+    val directory: String? = null,
+    /** The type of new rooms that are created without one. */
+    @SerialName("room_type") val roomType: String? = null,
+)
+
+/** A page of the audit trail, oldest record first. */
+@Serializable
+data class AuditPage(
+    val records: List<AuditRecord>,
+    /**
+     * The `page` of the next request. It is missing on the last page. With `user`, an empty page may be
+     * followed by others.
+     */
+    val next: String? = null,
+)
+
+/** A change of access, keys, settings or a tenant, an export or a deletion. */
+@Serializable
+data class AuditRecord(
+    /** Unique, and in the order of the times. */
+    val id: String,
+    val time: Long,
+    /** The action, such as delete-tenant. Later releases may add actions. */
+    val action: String,
+    /** One of user, backend, operator and node. */
+    @SerialName("actor_kind") val actorKind: String,
+    /** The name of a user, SERVICE/KEY for an API key, or the operator's key. */
+    val actor: String,
+    /**
+     * The kind of what was changed, and its name or id: `tenant north`. A user who has been deleted has the
+     * hexadecimal id in the place of the name, also in `actor`.
+     */
+    val target: String,
+    val tenant: String? = null,
+    /** The new values, such as `after_days=30`. */
+    val detail: String? = null,
+    /** The app's id of the user in `target`, until that user is deleted. */
+    @SerialName("app_id") val appId: String? = null,
 )
 
 /** Bans a user, and can recall the user's recent messages. */
@@ -893,6 +993,13 @@ data class Case(
     /** The texts of sealed messages of the evidence that a reporter has opened. */
     val unsealed: List<UnsealedText>? = null,
     val people: List<Profile>? = null,
+)
+
+/** Identifies a case. */
+@Serializable
+data class CaseName(
+    val conversation: String,
+    val seq: Long,
 )
 
 /** One report of a case. */
@@ -1425,6 +1532,10 @@ data class Conversation(
     @SerialName("kept_from") val keptFrom: Long? = null,
     /** The node skips the records before `next` because of `max_backlog`. Only a push has this field. */
     val skipped: Boolean? = null,
+    /** The time of the last message of the timeline, or of the user's joining if that was later. */
+    @SerialName("sort_time") val sortTime: Long? = null,
+    /** The unread thread-only replies that mention the user, up to 64. */
+    @SerialName("thread_mentions") val threadMentions: Long? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
@@ -1433,7 +1544,8 @@ data class Conversation(
         hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
         memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?) : this(conversation, kind,
         title, head, read, unread, firstSeq, lastSeq, mentions, active, pinned, mutedUntil, hidden, last, trimmed,
-        next, tags, data, memberData, sealed, unreadFrom, notify, null, null, null, null, null, null, null)
+        next, tags, data, memberData, sealed, unreadFrom, notify, null, null, null, null, null, null, null, null,
+        null)
 
     fun copy(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
         firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
@@ -1441,7 +1553,8 @@ data class Conversation(
         memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?,
         notify: String?): Conversation = copy(conversation, kind, title, head, read, unread, firstSeq, lastSeq,
         mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data, memberData, sealed,
-        unreadFrom, notify, revised, picture, pictureUrl, preview, revisedSeqs, keptFrom, skipped)
+        unreadFrom, notify, revised, picture, pictureUrl, preview, revisedSeqs, keptFrom, skipped, sortTime,
+        threadMentions)
 
     constructor(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
         firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
@@ -1449,7 +1562,7 @@ data class Conversation(
         memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?, revised: Boolean?,
         picture: Long?, pictureUrl: String?) : this(conversation, kind, title, head, read, unread, firstSeq,
         lastSeq, mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data, memberData, sealed,
-        unreadFrom, notify, revised, picture, pictureUrl, null, null, null, null)
+        unreadFrom, notify, revised, picture, pictureUrl, null, null, null, null, null, null)
 
     fun copy(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
         firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
@@ -1458,7 +1571,26 @@ data class Conversation(
         picture: Long?, pictureUrl: String?): Conversation = copy(conversation, kind, title, head, read, unread,
         firstSeq, lastSeq, mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data,
         memberData, sealed, unreadFrom, notify, revised, picture, pictureUrl, preview, revisedSeqs, keptFrom,
-        skipped)
+        skipped, sortTime, threadMentions)
+
+    constructor(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
+        firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
+        hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
+        memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?, revised: Boolean?,
+        picture: Long?, pictureUrl: String?, preview: Message?, revisedSeqs: List<Long>?, keptFrom: Long?,
+        skipped: Boolean?) : this(conversation, kind, title, head, read, unread, firstSeq, lastSeq, mentions,
+        active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data, memberData, sealed, unreadFrom, notify,
+        revised, picture, pictureUrl, preview, revisedSeqs, keptFrom, skipped, null, null)
+
+    fun copy(conversation: String, kind: String, title: String, head: Long, read: Long, unread: Long,
+        firstSeq: Long, lastSeq: Long, mentions: Long, active: Long, pinned: Boolean, mutedUntil: JsonPrimitive,
+        hidden: Boolean, last: Message?, trimmed: Boolean?, next: Long?, tags: List<String>?, data: JsonObject?,
+        memberData: JsonObject?, sealed: Boolean?, unreadFrom: Long?, notify: String?, revised: Boolean?,
+        picture: Long?, pictureUrl: String?, preview: Message?, revisedSeqs: List<Long>?, keptFrom: Long?,
+        skipped: Boolean?): Conversation = copy(conversation, kind, title, head, read, unread, firstSeq, lastSeq,
+        mentions, active, pinned, mutedUntil, hidden, last, trimmed, next, tags, data, memberData, sealed,
+        unreadFrom, notify, revised, picture, pictureUrl, preview, revisedSeqs, keptFrom, skipped, sortTime,
+        threadMentions)
 }
 
 /** The settings with which a conversation is imported or exported. A direct chat has only `time`. */
@@ -1595,26 +1727,28 @@ data class ConversationsPage(
      * last message, so the order, the filters and the totals may be wrong, too.
      */
     val partial: Boolean? = null,
+    /** The sum of `thread_mentions` over all pages. */
+    @SerialName("thread_mentions") val threadMentions: Long? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
         people: List<Profile>?, badge: Long?, next: String?) : this(conversations, total, unread, mutedUnread,
-        mentions, people, badge, next, null, null, null, null, null)
+        mentions, people, badge, next, null, null, null, null, null, null)
 
     fun copy(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
         people: List<Profile>?, badge: Long?, next: String?): ConversationsPage = copy(conversations, total, unread,
-        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld, partial)
+        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld, partial, threadMentions)
 
     constructor(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
         people: List<Profile>?, badge: Long?, next: String?, cursor: String?, removed: List<String>?,
         moreChanges: Boolean?, tooOld: Boolean?) : this(conversations, total, unread, mutedUnread, mentions, people,
-        badge, next, cursor, removed, moreChanges, tooOld, null)
+        badge, next, cursor, removed, moreChanges, tooOld, null, null)
 
     fun copy(conversations: List<Conversation>, total: Long, unread: Long, mutedUnread: Long, mentions: Long,
         people: List<Profile>?, badge: Long?, next: String?, cursor: String?, removed: List<String>?,
         moreChanges: Boolean?, tooOld: Boolean?): ConversationsPage = copy(conversations, total, unread,
-        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld, partial)
+        mutedUnread, mentions, people, badge, next, cursor, removed, moreChanges, tooOld, partial, threadMentions)
 }
 
 /** Creates a room. */
@@ -1672,6 +1806,28 @@ data class DecideCaseBody @JvmOverloads constructor(
     var version: Long? = null,
     /** A message for those who reported, and after `erased` also for the author. */
     var tell: String? = null,
+)
+
+/** The receipt of the deletion of a user, a conversation or a tenant. */
+@Serializable
+data class Deletion(
+    /** See [DeletionState]. */
+    val state: String,
+    /** The time at which the deletion began, or was scheduled. */
+    val requested: Long,
+    /** The time at which the last node had purged its disk. */
+    val finished: Long? = null,
+    /** A description of what the deletion is waiting for, meant for display. */
+    @SerialName("waits_for") val waitsFor: String? = null,
+    /**
+     * The places that still have some of the data: `evidence` of a case, or `events` that wait for a webhook or
+     * a feed.
+     */
+    @SerialName("retained_by") val retainedBy: List<String>? = null,
+    /** The cases that retain data, up to 16 of them. */
+    val cases: List<CaseName>? = null,
+    /** The time at which a tenant's scheduled deletion begins. */
+    @SerialName("delete_at") val deleteAt: Long? = null,
 )
 
 /** A closed account. */
@@ -1908,7 +2064,17 @@ data class Erasure(
      * webhook or a feed.
      */
     @SerialName("retained_by") val retainedBy: List<String>? = null,
-)
+    /** The cases that retain data, up to 16 of them. */
+    val cases: List<CaseName>? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(state: String, requested: Long, finished: Long?, retainedBy: List<String>?) : this(state, requested,
+        finished, retainedBy, null)
+
+    fun copy(state: String, requested: Long, finished: Long?, retainedBy: List<String>?): Erasure = copy(state,
+        requested, finished, retainedBy, cases)
+}
 
 /** The node has refused a request, or is closing the connection. */
 @Serializable
@@ -2574,6 +2740,15 @@ data class IssueTokenBody @JvmOverloads constructor(
     var device: String? = null,
 )
 
+/** Issues a read-only token for anonymous viewers of watchable rooms. */
+@Serializable
+data class IssueViewerTokenBody @JvmOverloads constructor(
+    /** The rooms that its holders may watch, at most 16. */
+    var rooms: List<String>,
+    /** How long the token is valid, at most a day. The default is an hour. */
+    var seconds: Long? = null,
+)
+
 /**
  * One page of the commits of a conversation. The members of a room get the commits that were made during
  * their stays.
@@ -2676,6 +2851,17 @@ data class Link(
 data class LinkList(
     val room: String,
     val links: List<Link>,
+)
+
+/** Remove the messages of this user from the screen of a live room. */
+@Serializable
+data class LiveCleared(
+    val conversation: String,
+    @SerialName("user_id") val userId: String,
+    /** Only messages from this time on. */
+    val since: Long,
+    /** Only messages up to this time. */
+    val until: Long,
 )
 
 /** A place on Earth. */
@@ -2811,7 +2997,7 @@ data class MakeLinkBody @JvmOverloads constructor(
 /** Marks all messages up to the given seq as read. */
 @Serializable
 data class MarkReadBody(
-    /** The seq of the message, which is its number in the conversation. */
+    /** The seq of the last message that the user has read. */
     var seq: Long,
 )
 
@@ -2887,6 +3073,18 @@ data class MemberBannedEvent(
     override val type: String,
     val data: RoomLogData,
 ) : WebhookEvent
+
+/** Members of a watched room have come, gone, or got another role. */
+@Serializable
+data class MemberChanges(
+    val conversation: String,
+    /** The new and the changed members, without their cursors and mutes. */
+    val members: List<Member>,
+    /** The ids of the users who are no longer members. */
+    val left: List<String>,
+    /** The number of members. */
+    val total: Long,
+)
 
 /** Users were invited to a room. */
 @Serializable
@@ -3447,12 +3645,18 @@ data class PeoplePage(
     val people: List<Profile>,
     /** A search in a directory may have further hits. More letters or words find them. */
     val incomplete: Boolean? = null,
+    /** In a push: the users whose accounts were closed. The client forgets their profiles. */
+    val closed: List<String>? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
-    constructor(people: List<Profile>) : this(people, null)
+    constructor(people: List<Profile>) : this(people, null, null)
 
-    fun copy(people: List<Profile>): PeoplePage = copy(people, incomplete)
+    fun copy(people: List<Profile>): PeoplePage = copy(people, incomplete, closed)
+
+    constructor(people: List<Profile>, incomplete: Boolean?) : this(people, incomplete, null)
+
+    fun copy(people: List<Profile>, incomplete: Boolean?): PeoplePage = copy(people, incomplete, closed)
 }
 
 /** A part of a growing message. */
@@ -3594,16 +3798,29 @@ data class Profile(
     @SerialName("avatar_url") val avatarUrl: String? = null,
     /** The rights that the user has. Only one's own profile shows them. */
     val can: List<String>? = null,
+    /**
+     * A backend has set the avatar. Without this, a client should load its URL only with the app's consent,
+     * because the host sees each reader.
+     */
+    @SerialName("avatar_trusted") val avatarTrusted: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(userId: String, name: String, displayName: String, avatar: String, service: Boolean, id: String?,
         data: JsonObject?, avatarUrl: String?) : this(userId, name, displayName, avatar, service, id, data,
-        avatarUrl, null)
+        avatarUrl, null, null)
 
     fun copy(userId: String, name: String, displayName: String, avatar: String, service: Boolean, id: String?,
         data: JsonObject?, avatarUrl: String?): Profile = copy(userId, name, displayName, avatar, service, id, data,
-        avatarUrl, can)
+        avatarUrl, can, avatarTrusted)
+
+    constructor(userId: String, name: String, displayName: String, avatar: String, service: Boolean, id: String?,
+        data: JsonObject?, avatarUrl: String?, can: List<String>?) : this(userId, name, displayName, avatar,
+        service, id, data, avatarUrl, can, null)
+
+    fun copy(userId: String, name: String, displayName: String, avatar: String, service: Boolean, id: String?,
+        data: JsonObject?, avatarUrl: String?, can: List<String>?): Profile = copy(userId, name, displayName,
+        avatar, service, id, data, avatarUrl, can, avatarTrusted)
 }
 
 /** The answer to `prove`. Only a node that has the hash of the token can compute these bytes. */
@@ -3787,11 +4004,26 @@ data class PutRoomTypeBody @JvmOverloads constructor(
     @SerialName("threads_apart") var threadsApart: Boolean? = null,
     /** Every message causes push notifications, also in a room of more than 256 members. */
     @SerialName("push_every_message") var pushEveryMessage: Boolean? = null,
+    /**
+     * One of `roles`. With it, non-members may watch the open rooms of this type, and have those permissions of
+     * the role that let them write, react and see the members.
+     */
+    @SerialName("watcher_role") var watcherRole: String? = null,
+    /**
+     * Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`. The other fields
+     * override them, and a role replaces the preset's role of the same name.
+     */
+    var preset: String? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     fun copy(roles: List<TypedRoleInput>?, hideMemberEvents: Boolean?,
-        threadsApart: Boolean?): PutRoomTypeBody = copy(roles, hideMemberEvents, threadsApart, pushEveryMessage)
+        threadsApart: Boolean?): PutRoomTypeBody = copy(roles, hideMemberEvents, threadsApart, pushEveryMessage,
+        watcherRole, preset)
+
+    fun copy(roles: List<TypedRoleInput>?, hideMemberEvents: Boolean?, threadsApart: Boolean?,
+        pushEveryMessage: Boolean?): PutRoomTypeBody = copy(roles, hideMemberEvents, threadsApart, pushEveryMessage,
+        watcherRole, preset)
 }
 
 /** Makes a managed room equal to a roster, and creates it if the path has its key. */
@@ -3810,12 +4042,30 @@ data class PutRosterBody @JvmOverloads constructor(
     var directory: String? = null,
 )
 
-/** Creates, suspends or resumes a tenant, or schedules its deletion. */
+/** Changes the given settings of the whole app. */
+@Serializable
+data class PutSettingsBody @JvmOverloads constructor(
+    /** With `closed`, only backends, operators and JWTs create accounts. See [Registration]. */
+    var registration: String? = null,
+    /** The directory of new users and rooms outside of tenants. Users who register get none. */
+    var directory: String? = null,
+    /** The type of new rooms that are created without one. */
+    @SerialName("room_type") var roomType: String? = null,
+    /** The visibility of new users' presence, until they change it. See [Visibility]. */
+    var presence: String? = null,
+    /** Turns on the search for messages, and indexes the earlier ones. */
+    var search: Boolean? = null,
+)
+
+/** Creates, suspends or resumes a tenant. */
 @Serializable
 data class PutTenantBody @JvmOverloads constructor(
     /** The tenant's users and bound keys are disconnected, and cannot log in. */
     var suspended: Boolean? = null,
-    /** Suspends the tenant, and deletes it so many days from now. A request without it cancels that. */
+    /**
+     * Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A request without it
+     * cancels that.
+     */
     @SerialName("delete_after_days") var deleteAfterDays: Long? = null,
 ) {
     // The signatures of earlier releases, for Java.
@@ -3848,12 +4098,20 @@ data class PutUserBody @JvmOverloads constructor(
     @SerialName("locked_until") var lockedUntil: JsonPrimitive? = null,
     /** The name of the user's profile of rights, or an empty text for the default one. */
     var rights: String? = null,
+    /** The user chose this avatar, so the profile does not get `avatar_trusted`. */
+    @SerialName("avatar_from_user") var avatarFromUser: Boolean? = null,
+    /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
+    var moderator: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     fun copy(displayName: String?, avatar: String?, locked: Boolean?, confined: Boolean?, directory: String?,
         data: JsonObject?): PutUserBody = copy(displayName, avatar, locked, confined, directory, data, lockedUntil,
-        rights)
+        rights, avatarFromUser, moderator)
+
+    fun copy(displayName: String?, avatar: String?, locked: Boolean?, confined: Boolean?, directory: String?,
+        data: JsonObject?, lockedUntil: JsonPrimitive?, rights: String?): PutUserBody = copy(displayName, avatar,
+        locked, confined, directory, data, lockedUntil, rights, avatarFromUser, moderator)
 }
 
 /**
@@ -3920,6 +4178,18 @@ data class Reactor(
 
     fun copy(userId: String, user: String, with: List<String>): Reactor = copy(userId, user, with, chosen)
 }
+
+/** The part of a row of the list that changes when the user reads. A field that is left out is 0. */
+@Serializable
+data class ReadCounts(
+    val conversation: String,
+    /** The counts are those of the row with this `head`. */
+    val head: Long,
+    val read: Long,
+    val unread: Long? = null,
+    val mentions: Long? = null,
+    @SerialName("unread_from") val unreadFrom: Long? = null,
+)
 
 /** The members who have received and read a message, apart from its sender. */
 @Serializable
@@ -4598,6 +4868,14 @@ data class Room(
      * `get_room` has this field.
      */
     val limited: List<String>? = null,
+    /** The number of members. Only `get_room` and `browse_rooms` give it. */
+    val members: Long? = null,
+    /** Non-members may watch the room. Only `get_room` and `browse_rooms` give it. */
+    val watchable: Boolean? = null,
+    /** The approximate number of connections that watch the room. Only `get_room` gives it. */
+    val viewers: Long? = null,
+    /** The time by which `query_rooms` orders the room: that of its last message. */
+    @SerialName("sort_time") val sortTime: Long? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
@@ -4605,13 +4883,13 @@ data class Room(
         managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
         data: JsonObject?, sealed: Boolean?, sealable: Boolean?) : this(room, title, created, access, live,
         dissolved, managed, history, key, tags, directory, data, sealed, sealable, null, null, null, null, null,
-        null, null, null, null)
+        null, null, null, null, null, null, null, null)
 
     fun copy(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
         managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
         data: JsonObject?, sealed: Boolean?, sealable: Boolean?): Room = copy(room, title, created, access, live,
         dissolved, managed, history, key, tags, directory, data, sealed, sealable, tenant, type, can, announcement,
-        picture, active, threadsApart, pictureUrl, limited)
+        picture, active, threadsApart, pictureUrl, limited, members, watchable, viewers, sortTime)
 
     constructor(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
         managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
@@ -4619,7 +4897,7 @@ data class Room(
         announcement: String?, picture: Long?, active: Long?, threadsApart: Boolean?,
         pictureUrl: String?) : this(room, title, created, access, live, dissolved, managed, history, key, tags,
         directory, data, sealed, sealable, tenant, type, can, announcement, picture, active, threadsApart,
-        pictureUrl, null)
+        pictureUrl, null, null, null, null, null)
 
     fun copy(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
         managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
@@ -4627,7 +4905,23 @@ data class Room(
         announcement: String?, picture: Long?, active: Long?, threadsApart: Boolean?,
         pictureUrl: String?): Room = copy(room, title, created, access, live, dissolved, managed, history, key,
         tags, directory, data, sealed, sealable, tenant, type, can, announcement, picture, active, threadsApart,
-        pictureUrl, limited)
+        pictureUrl, limited, members, watchable, viewers, sortTime)
+
+    constructor(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
+        managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
+        data: JsonObject?, sealed: Boolean?, sealable: Boolean?, tenant: String?, type: String?, can: List<String>?,
+        announcement: String?, picture: Long?, active: Long?, threadsApart: Boolean?, pictureUrl: String?,
+        limited: List<String>?) : this(room, title, created, access, live, dissolved, managed, history, key, tags,
+        directory, data, sealed, sealable, tenant, type, can, announcement, picture, active, threadsApart,
+        pictureUrl, limited, null, null, null, null)
+
+    fun copy(room: String, title: String, created: Long, access: String, live: Boolean, dissolved: Boolean,
+        managed: Boolean?, history: String?, key: String?, tags: List<String>?, directory: String?,
+        data: JsonObject?, sealed: Boolean?, sealable: Boolean?, tenant: String?, type: String?, can: List<String>?,
+        announcement: String?, picture: Long?, active: Long?, threadsApart: Boolean?, pictureUrl: String?,
+        limited: List<String>?): Room = copy(room, title, created, access, live, dissolved, managed, history, key,
+        tags, directory, data, sealed, sealable, tenant, type, can, announcement, picture, active, threadsApart,
+        pictureUrl, limited, members, watchable, viewers, sortTime)
 }
 
 /** A setting of a room has changed. `event_kind` says which. */
@@ -4912,14 +5206,38 @@ data class RoomType(
     @SerialName("threads_apart") val threadsApart: Boolean? = null,
     /** Every message causes push notifications, also in a room of more than 256 members. */
     @SerialName("push_every_message") val pushEveryMessage: Boolean? = null,
+    /**
+     * One of `roles`. With it, non-members may watch the open rooms of this type, and have those permissions of
+     * the role that let them write, react and see the members.
+     */
+    @SerialName("watcher_role") val watcherRole: String? = null,
+    /**
+     * Starts from the settings of `messaging`, `team`, `community`, `livestream` or `support`. The other fields
+     * override them, and a role replaces the preset's role of the same name.
+     */
+    val preset: String? = null,
+    /**
+     * The names of the preset's fields that are turned off, such as `threads_apart`. Over HTTP, the value false
+     * or an empty text does the same.
+     */
+    val without: List<String>? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(type: String, roles: List<TypedRole>, hideMemberEvents: Boolean,
-        threadsApart: Boolean?) : this(type, roles, hideMemberEvents, threadsApart, null)
+        threadsApart: Boolean?) : this(type, roles, hideMemberEvents, threadsApart, null, null, null, null)
 
     fun copy(type: String, roles: List<TypedRole>, hideMemberEvents: Boolean,
-        threadsApart: Boolean?): RoomType = copy(type, roles, hideMemberEvents, threadsApart, pushEveryMessage)
+        threadsApart: Boolean?): RoomType = copy(type, roles, hideMemberEvents, threadsApart, pushEveryMessage,
+        watcherRole, preset, without)
+
+    constructor(type: String, roles: List<TypedRole>, hideMemberEvents: Boolean, threadsApart: Boolean?,
+        pushEveryMessage: Boolean?) : this(type, roles, hideMemberEvents, threadsApart, pushEveryMessage, null,
+        null, null)
+
+    fun copy(type: String, roles: List<TypedRole>, hideMemberEvents: Boolean, threadsApart: Boolean?,
+        pushEveryMessage: Boolean?): RoomType = copy(type, roles, hideMemberEvents, threadsApart, pushEveryMessage,
+        watcherRole, preset, without)
 }
 
 /** One page of rooms. */
@@ -4993,6 +5311,13 @@ data class ScheduleMessageBody @JvmOverloads constructor(
     var poll: PollInput? = null,
     /** The reply also stands in the timeline of a room whose type keeps threads apart. */
     @SerialName("also_in_room") var alsoInRoom: Boolean? = null,
+)
+
+/** Suspends a tenant, and deletes it after some days; a repeat keeps the date. */
+@Serializable
+data class ScheduleTenantDeletionBody(
+    /** The deletion begins so many days from now. Another number than before sets a new date. */
+    @SerialName("after_days") var afterDays: Long,
 )
 
 /** A message that is scheduled for later. */
@@ -5362,6 +5687,7 @@ data class ServerFrame(
     val room: Room? = null,
     val user: User? = null,
     val token: ShortToken? = null,
+    /** The node also pushes this to a device that has logged in with `profiles`. */
     val people: PeoplePage? = null,
     val imported: Imported? = null,
     val exported: Exported? = null,
@@ -5398,6 +5724,22 @@ data class ServerFrame(
     @SerialName("user_export") val userExport: UserExport? = null,
     val erasure: Erasure? = null,
     val usage: Usage? = null,
+    /** The node also pushes this to a device that has logged in with `compact`. */
+    val counts: ReadCounts? = null,
+    val deletion: Deletion? = null,
+    @SerialName("audit_records") val auditRecords: AuditPage? = null,
+    /**
+     * The node also pushes this after it has checked a watch again. Changes of the members may have been missed
+     * then.
+     */
+    val watching: Watching? = null,
+    val watched: Watched? = null,
+    @SerialName("watch_gap") val watchGap: WatchGap? = null,
+    @SerialName("watch_ended") val watchEnded: WatchEnded? = null,
+    val viewers: Viewers? = null,
+    @SerialName("member_changes") val memberChanges: MemberChanges? = null,
+    @SerialName("live_cleared") val liveCleared: LiveCleared? = null,
+    val settings: AppSettings? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
@@ -5419,7 +5761,8 @@ data class ServerFrame(
         live, dropped, devices, profile, onlineTimes, found, notices, proof, accounts, rooms, privacy, invitation,
         invitations, links, roomLog, logged, deviceAdded, reports, grown, piece, resolved, room, user, token,
         people, imported, exported, batches, keys, keyLog, reactions, threads, thread, push, null, null, null, null,
-        null, null, null, null, null, null, null, null, null, null, null, null, null, null, null)
+        null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
+        null, null, null, null, null, null, null, null)
 
     fun copy(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
         session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
@@ -5440,7 +5783,8 @@ data class ServerFrame(
         rooms, privacy, invitation, invitations, links, roomLog, logged, deviceAdded, reports, grown, piece,
         resolved, room, user, token, people, imported, exported, batches, keys, keyLog, reactions, threads, thread,
         push, vault, tenant, tenants, rights, words, cases, reportCase, can, tally, signal, scheduled,
-        scheduledPage, foundAll, unreadThreads, activeRooms, delivery, userExport, erasure, usage)
+        scheduledPage, foundAll, unreadThreads, activeRooms, delivery, userExport, erasure, usage, counts, deletion,
+        auditRecords, watching, watched, watchGap, watchEnded, viewers, memberChanges, liveCleared, settings)
 
     constructor(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
         session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
@@ -5465,7 +5809,7 @@ data class ServerFrame(
         logged, deviceAdded, reports, grown, piece, resolved, room, user, token, people, imported, exported,
         batches, keys, keyLog, reactions, threads, thread, push, vault, tenant, tenants, rights, words, cases,
         reportCase, can, tally, signal, scheduled, scheduledPage, foundAll, unreadThreads, activeRooms, delivery,
-        null, null, null)
+        null, null, null, null, null, null, null, null, null, null, null, null, null, null)
 
     fun copy(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
         session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
@@ -5490,7 +5834,60 @@ data class ServerFrame(
         roomLog, logged, deviceAdded, reports, grown, piece, resolved, room, user, token, people, imported,
         exported, batches, keys, keyLog, reactions, threads, thread, push, vault, tenant, tenants, rights, words,
         cases, reportCase, can, tally, signal, scheduled, scheduledPage, foundAll, unreadThreads, activeRooms,
-        delivery, userExport, erasure, usage)
+        delivery, userExport, erasure, usage, counts, deletion, auditRecords, watching, watched, watchGap,
+        watchEnded, viewers, memberChanges, liveCleared, settings)
+
+    constructor(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
+        session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
+        members: MembersPage?, conversation: Conversation?, receipt: Receipt?, closing: Closing?, ping: JsonObject?,
+        pong: JsonObject?, versions: VersionsPage?, hidden: Hidden?, typing: Typing?, fileState: FileState?,
+        filePiece: FilePiece?, contact: Contact?, contacts: ContactsPage?, presence: Presence?,
+        presences: PresenceList?, presenceForgotten: JsonObject?, readers: ReadersPage?, live: Message?,
+        dropped: Dropped?, devices: DeviceList?, profile: Profile?, onlineTimes: OnlineTimes?, found: Found?,
+        notices: NoticesPage?, proof: Proof?, accounts: AccountsPage?, rooms: RoomsPage?, privacy: Privacy?,
+        invitation: Invitation?, invitations: InvitationsPage?, links: LinkList?, roomLog: RoomLogPage?,
+        logged: Message?, deviceAdded: Device?, reports: ReportList?, grown: Grown?, piece: Piece?,
+        resolved: Resolved?, room: Room?, user: User?, token: ShortToken?, people: PeoplePage?, imported: Imported?,
+        exported: Exported?, batches: BatchesPage?, keys: KeysPage?, keyLog: KeyLog?, reactions: ReactionsPage?,
+        threads: ThreadsPage?, thread: Thread?, push: PushState?, vault: Vault?, tenant: Tenant?,
+        tenants: TenantsPage?, rights: RightsSettings?, words: WordList?, cases: CasesPage?, reportCase: Case?,
+        can: CanChange?, tally: Tally?, signal: Signal?, scheduled: Scheduled?, scheduledPage: ScheduledPage?,
+        foundAll: FoundAll?, unreadThreads: UnreadThreadsPage?, activeRooms: ActiveRooms?, delivery: Delivery?,
+        userExport: UserExport?, erasure: Erasure?, usage: Usage?) : this(id, message, sent, done, error, welcome,
+        session, conversations, history, change, members, conversation, receipt, closing, ping, pong, versions,
+        hidden, typing, fileState, filePiece, contact, contacts, presence, presences, presenceForgotten, readers,
+        live, dropped, devices, profile, onlineTimes, found, notices, proof, accounts, rooms, privacy, invitation,
+        invitations, links, roomLog, logged, deviceAdded, reports, grown, piece, resolved, room, user, token,
+        people, imported, exported, batches, keys, keyLog, reactions, threads, thread, push, vault, tenant, tenants,
+        rights, words, cases, reportCase, can, tally, signal, scheduled, scheduledPage, foundAll, unreadThreads,
+        activeRooms, delivery, userExport, erasure, usage, null, null, null, null, null, null, null, null, null,
+        null, null)
+
+    fun copy(id: Long?, message: Message?, sent: Sent?, done: JsonObject?, error: Error?, welcome: Welcome?,
+        session: Session?, conversations: ConversationsPage?, history: HistoryPage?, change: Change?,
+        members: MembersPage?, conversation: Conversation?, receipt: Receipt?, closing: Closing?, ping: JsonObject?,
+        pong: JsonObject?, versions: VersionsPage?, hidden: Hidden?, typing: Typing?, fileState: FileState?,
+        filePiece: FilePiece?, contact: Contact?, contacts: ContactsPage?, presence: Presence?,
+        presences: PresenceList?, presenceForgotten: JsonObject?, readers: ReadersPage?, live: Message?,
+        dropped: Dropped?, devices: DeviceList?, profile: Profile?, onlineTimes: OnlineTimes?, found: Found?,
+        notices: NoticesPage?, proof: Proof?, accounts: AccountsPage?, rooms: RoomsPage?, privacy: Privacy?,
+        invitation: Invitation?, invitations: InvitationsPage?, links: LinkList?, roomLog: RoomLogPage?,
+        logged: Message?, deviceAdded: Device?, reports: ReportList?, grown: Grown?, piece: Piece?,
+        resolved: Resolved?, room: Room?, user: User?, token: ShortToken?, people: PeoplePage?, imported: Imported?,
+        exported: Exported?, batches: BatchesPage?, keys: KeysPage?, keyLog: KeyLog?, reactions: ReactionsPage?,
+        threads: ThreadsPage?, thread: Thread?, push: PushState?, vault: Vault?, tenant: Tenant?,
+        tenants: TenantsPage?, rights: RightsSettings?, words: WordList?, cases: CasesPage?, reportCase: Case?,
+        can: CanChange?, tally: Tally?, signal: Signal?, scheduled: Scheduled?, scheduledPage: ScheduledPage?,
+        foundAll: FoundAll?, unreadThreads: UnreadThreadsPage?, activeRooms: ActiveRooms?, delivery: Delivery?,
+        userExport: UserExport?, erasure: Erasure?, usage: Usage?): ServerFrame = copy(id, message, sent, done,
+        error, welcome, session, conversations, history, change, members, conversation, receipt, closing, ping,
+        pong, versions, hidden, typing, fileState, filePiece, contact, contacts, presence, presences,
+        presenceForgotten, readers, live, dropped, devices, profile, onlineTimes, found, notices, proof, accounts,
+        rooms, privacy, invitation, invitations, links, roomLog, logged, deviceAdded, reports, grown, piece,
+        resolved, room, user, token, people, imported, exported, batches, keys, keyLog, reactions, threads, thread,
+        push, vault, tenant, tenants, rights, words, cases, reportCase, can, tally, signal, scheduled,
+        scheduledPage, foundAll, unreadThreads, activeRooms, delivery, userExport, erasure, usage, counts, deletion,
+        auditRecords, watching, watched, watchGap, watchEnded, viewers, memberChanges, liveCleared, settings)
 }
 
 /** The device is now logged in. */
@@ -5556,7 +5953,15 @@ data class SetPushBody @JvmOverloads constructor(
     /** FCM sends data messages to this Android device, and the app shows the notifications itself. */
     @SerialName("data_only") var dataOnly: Boolean? = null,
     var words: PushWordsInput? = null,
-)
+    /** The badge of this device also counts mentions in thread-only replies. */
+    @SerialName("thread_mentions") var threadMentions: Boolean? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    fun copy(app: String, token: String?, fid: String?, subscription: PushSubscriptionInput?, voip: Boolean?,
+        hideText: Boolean?, dataOnly: Boolean?, words: PushWordsInput?): SetPushBody = copy(app, token, fid,
+        subscription, voip, hideText, dataOnly, words, threadMentions)
+}
 
 /** Sets your quiet hours, or removes them if the object is empty. */
 @Serializable
@@ -5998,6 +6403,51 @@ data class Upload(
     val size: Long,
 )
 
+/** Creates the managed room with the app's key, or updates the given settings. */
+@Serializable
+data class UpsertRoomBody @JvmOverloads constructor(
+    /** The names of the users to add. The creator is a member too, unless the room is managed. */
+    var members: List<String>? = null,
+    /** The name of the room's type. Only backends give one. */
+    var type: String? = null,
+    var title: String? = null,
+    /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
+    var directory: String? = null,
+    /** See [HistoryAccess]. */
+    var history: String? = null,
+    /** A text that all members see. An empty text removes the announcement. */
+    var announcement: String? = null,
+    /** In a quiet room only admins may write. */
+    var quiet: Boolean? = null,
+    /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
+    var keep: RetentionInput? = null,
+    /** The lowest role that may invite. See [Role]. */
+    var inviters: String? = null,
+    /** The number of seconds that a member must wait between two messages. */
+    var slow: Long? = null,
+    /** The number of seconds that a new member must wait before writing. */
+    var newcomers: Long? = null,
+    /** Every member may send with `mention_all`, and not only admins. */
+    @SerialName("members_mention_all") var membersMentionAll: Boolean? = null,
+    /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
+    var data: JsonObject? = null,
+    /**
+     * The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API
+     * key.
+     */
+    var tags: List<String>? = null,
+    /** Any member may seal the managed room. This field needs an API key. */
+    var sealable: Boolean? = null,
+    /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+    var picture: String? = null,
+    /** See [Access]. */
+    var access: String? = null,
+    /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
+    var live: Boolean? = null,
+    /** The room is sealed from its first message. It cannot be live or have shared history. */
+    var sealed: Boolean? = null,
+)
+
 /** A tenant's usage in one month. */
 @Serializable
 data class Usage(
@@ -6065,26 +6515,43 @@ data class User(
     @SerialName("locked_by_app") val lockedByApp: Boolean? = null,
     /** The tenant's quota of users, if it has one. Concurrent requests can exceed it. */
     @SerialName("max_users") val maxUsers: Long? = null,
+    /** A backend has deactivated the account. */
+    val deactivated: Boolean? = null,
+    /** The user moderates the watchable rooms of their tenant. */
+    val moderator: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?) : this(name, displayName, avatar, locked, id,
-        repeated, confined, directory, data, null, null, null, null, null, null)
+        repeated, confined, directory, data, null, null, null, null, null, null, null, null)
 
     fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?): User = copy(name, displayName, avatar, locked,
-        id, repeated, confined, directory, data, tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers)
+        id, repeated, confined, directory, data, tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers,
+        deactivated, moderator)
 
     constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
         avatarUrl: String?) : this(name, displayName, avatar, locked, id, repeated, confined, directory, data,
-        tenant, rights, avatarUrl, null, null, null)
+        tenant, rights, avatarUrl, null, null, null, null, null)
 
     fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
         avatarUrl: String?): User = copy(name, displayName, avatar, locked, id, repeated, confined, directory, data,
-        tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers)
+        tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers, deactivated, moderator)
+
+    constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
+        avatarUrl: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, maxUsers: Long?) : this(name,
+        displayName, avatar, locked, id, repeated, confined, directory, data, tenant, rights, avatarUrl,
+        lockedUntil, lockedByApp, maxUsers, null, null)
+
+    fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
+        avatarUrl: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, maxUsers: Long?): User = copy(name,
+        displayName, avatar, locked, id, repeated, confined, directory, data, tenant, rights, avatarUrl,
+        lockedUntil, lockedByApp, maxUsers, deactivated, moderator)
 }
 
 /**
@@ -6247,6 +6714,13 @@ data class VersionsPage(
     val messages: List<Message>,
 )
 
+/** The approximate number of connections that watch a room has changed. */
+@Serializable
+data class Viewers(
+    val conversation: String,
+    val count: Long,
+)
+
 /** Replaces your vote in a poll. */
 @Serializable
 data class VoteBody(
@@ -6271,6 +6745,50 @@ data class VoteData(
     /** The indexes of the chosen options; empty for a withdrawal. It is missing without content. */
     val options: List<Long>? = null,
     val room: RoomContext? = null,
+)
+
+/** The user may no longer watch the room. */
+@Serializable
+data class WatchEnded(
+    val conversation: String,
+    /** The error with which the node would refuse a new `watch`. */
+    val error: Error,
+)
+
+/** A watcher has missed these records, which may include edits and recalls of earlier messages. */
+@Serializable
+data class WatchGap(
+    val conversation: String,
+    val from: Long,
+    val to: Long,
+)
+
+/** New records of a room that a non-member watches. Do not acknowledge them. */
+@Serializable
+data class Watched(
+    val conversation: String,
+    /** Oldest first. Events about members are left out, so seqs may be skipped. */
+    val messages: List<Message>,
+    /** The profiles of their senders. */
+    val people: List<Profile>? = null,
+)
+
+/** The state of a watch. */
+@Serializable
+data class Watching(
+    val conversation: String,
+    /** The records after this seq come as `watched`. */
+    val head: Long,
+    /** The lowest seq that a non-member may read from the history while the watch lasts. */
+    val first: Long,
+    /** The user is a member, so the records come as ordinary messages and not as `watched`. */
+    val member: Boolean,
+    /** The approximate number of connections that watch the room. */
+    val viewers: Long,
+    /** The number of members. */
+    val members: Long,
+    /** The permissions that the user has in the room. */
+    val can: List<String>,
 )
 
 /** The nodes that serve a user on the shortest path. */

@@ -9,6 +9,8 @@ import parley.chat.model.ActiveRooms
 import parley.chat.model.AddMembersBody
 import parley.chat.model.AddOutsidersBody
 import parley.chat.model.AnnotateMessageBody
+import parley.chat.model.AppSettings
+import parley.chat.model.AuditPage
 import parley.chat.model.BanBody
 import parley.chat.model.BroadcastBody
 import parley.chat.model.Case
@@ -29,6 +31,7 @@ import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.CreateRoomBody
 import parley.chat.model.DecideCaseBody
+import parley.chat.model.Deletion
 import parley.chat.model.Delivery
 import parley.chat.model.DeviceList
 import parley.chat.model.EditMessageBody
@@ -43,6 +46,7 @@ import parley.chat.model.ImportBatchBody
 import parley.chat.model.Imported
 import parley.chat.model.InvitationsPage
 import parley.chat.model.IssueTokenBody
+import parley.chat.model.IssueViewerTokenBody
 import parley.chat.model.Limits
 import parley.chat.model.LinkList
 import parley.chat.model.LogInBody
@@ -65,6 +69,7 @@ import parley.chat.model.PutRightsProfileBody
 import parley.chat.model.PutRoomBody
 import parley.chat.model.PutRoomTypeBody
 import parley.chat.model.PutRosterBody
+import parley.chat.model.PutSettingsBody
 import parley.chat.model.PutTenantBody
 import parley.chat.model.PutUserBody
 import parley.chat.model.ReactionsPage
@@ -77,6 +82,7 @@ import parley.chat.model.Room
 import parley.chat.model.RoomLogPage
 import parley.chat.model.RoomsPage
 import parley.chat.model.ScheduleMessageBody
+import parley.chat.model.ScheduleTenantDeletionBody
 import parley.chat.model.Scheduled
 import parley.chat.model.ScheduledPage
 import parley.chat.model.SearchAllBody
@@ -101,6 +107,7 @@ import parley.chat.model.Thread
 import parley.chat.model.ThreadsPage
 import parley.chat.model.UnreadThreadsPage
 import parley.chat.model.Upload
+import parley.chat.model.UpsertRoomBody
 import parley.chat.model.Usage
 import parley.chat.model.User
 import parley.chat.model.UserExport
@@ -395,6 +402,31 @@ abstract class Routes internal constructor(
     ): CompletableFuture<RoomsPage> = eagerly { findRooms(prefix, directory) }
 
     /**
+     * Lists the open rooms of a directory, with member counts.
+     * @param directory Only services name a directory; users browse the one in which they are listed.
+     * @param page The `next` of the previous answer. Leave it out to get the first page.
+     * @param limit The greatest number of rooms on the page, up to 256. The default is 50.
+     */
+    @JvmSynthetic
+    suspend fun browseRooms(
+        directory: String? = null,
+        page: String? = null,
+        limit: Long? = null,
+    ): ActiveRooms = http.call(
+        "GET",
+        "/v1/directory/open-rooms",
+        query = mapOf("directory" to directory, "page" to page, "limit" to limit),
+    ).let { parse(ActiveRooms.serializer(), it) }
+
+    /** Lists the open rooms of a directory, with member counts. */
+    @JvmOverloads
+    fun browseRoomsAsync(
+        directory: String? = null,
+        page: String? = null,
+        limit: Long? = null,
+    ): CompletableFuture<ActiveRooms> = eagerly { browseRooms(directory, page, limit) }
+
+    /**
      * Shows whether users are online.
      * @param names The names of the users whose presence is wanted.
      */
@@ -659,8 +691,8 @@ abstract class Routes internal constructor(
 
     /**
      * Sends a message, and answers once it is durable.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
      */
@@ -687,8 +719,8 @@ abstract class Routes internal constructor(
 
     /**
      * Reads a range of messages, by default the last 50.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param before The page has the last messages whose seq is lower than this.
      * @param after The page has the first messages whose seq is higher than this.
      * @param since The page has only messages from this time on.
@@ -703,6 +735,7 @@ abstract class Routes internal constructor(
      * them.
      * @param folded The page has only the messages and events of the timeline, with the reader's own reactions.
      * The records of edits, reactions and recalls are left out. It needs the feature `exact_list`.
+     * @param skip The events that a folded page leaves out.
      */
     @JvmSynthetic
     suspend fun listMessages(
@@ -717,11 +750,12 @@ abstract class Routes internal constructor(
         with: List<String>? = null,
         thread: Long? = null,
         folded: Boolean? = null,
+        skip: String? = null,
     ): MessagesPage = http.call(
         "GET",
         "/v1/conversations/{conversation}/messages",
         path = mapOf("conversation" to conversation),
-        query = mapOf("before" to before, "after" to after, "since" to since, "until" to until, "limit" to limit, "page" to page, "shared" to shared, "with" to with, "thread" to thread, "folded" to folded),
+        query = mapOf("before" to before, "after" to after, "since" to since, "until" to until, "limit" to limit, "page" to page, "shared" to shared, "with" to with, "thread" to thread, "folded" to folded, "skip" to skip),
     ).let { parse(MessagesPage.serializer(), it) }
 
     /** Reads a range of messages, by default the last 50. */
@@ -738,7 +772,8 @@ abstract class Routes internal constructor(
         with: List<String>? = null,
         thread: Long? = null,
         folded: Boolean? = null,
-    ): CompletableFuture<MessagesPage> = eagerly { listMessages(conversation, before, after, since, until, limit, page, shared, with, thread, folded) }
+        skip: String? = null,
+    ): CompletableFuture<MessagesPage> = eagerly { listMessages(conversation, before, after, since, until, limit, page, shared, with, thread, folded, skip) }
 
     /**
      * Sends a message to each of several users.
@@ -765,8 +800,8 @@ abstract class Routes internal constructor(
 
     /**
      * Edits a message of yours.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
@@ -796,8 +831,8 @@ abstract class Routes internal constructor(
 
     /**
      * Recalls a message for all, or with for=me hides it from you.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param unseenFrom For a recall: the first seq that the user had not seen. Messages from there on stay
      * unread.
@@ -831,8 +866,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists the original of a message and its edits.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -853,8 +888,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists the members who have read a message.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
      * @param limit The greatest number of readers on the page, up to 256.
@@ -883,8 +918,8 @@ abstract class Routes internal constructor(
 
     /**
      * Tells whether a message has reached a user, and which rule holds it back.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
@@ -908,8 +943,8 @@ abstract class Routes internal constructor(
 
     /**
      * Reacts to a message.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param reaction The reaction, which is an emoji or a word.
      * @param unseenFrom The first seq that the author had not seen when writing. Messages from there on stay
@@ -944,8 +979,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists the users who have reacted to a message, with their reactions.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
      * @param limit The greatest number of users on the page, up to 256.
@@ -974,8 +1009,8 @@ abstract class Routes internal constructor(
 
     /**
      * Takes a reaction back.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param reaction The reaction, which is an emoji or a word.
      * @param unseenFrom The first seq that the author had not seen when writing. Messages from there on stay
@@ -1010,8 +1045,8 @@ abstract class Routes internal constructor(
 
     /**
      * Marks the replies to a message as read, or follows or unfollows them.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -1035,8 +1070,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists the threads that you follow, with their unread replies.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param page The `next` of the previous answer. It takes the place of `before`.
      * @param limit The greatest number of threads on the page, up to 50.
      * @param unread The page has only threads with unread replies.
@@ -1065,8 +1100,8 @@ abstract class Routes internal constructor(
 
     /**
      * Sends a text in UTF-8 that members read while its chunks arrive.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param replyTo The seq of the message that this one answers.
      * @param stoppable Readers may stop the message. Only the value in the first piece counts.
      * @param thread The seq of the thread's root, if this message is a reply in a thread.
@@ -1103,8 +1138,8 @@ abstract class Routes internal constructor(
 
     /**
      * Stops a growing message whose writer allows that.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      */
     @JvmSynthetic
     suspend fun stopGrowing(
@@ -1143,6 +1178,9 @@ abstract class Routes internal constructor(
      * @param current The list leaves out rooms that the user is no longer in. It needs the feature
      * `exact_list`.
      * @param previews Each row includes its `preview`. It needs the feature `exact_list`.
+     * @param compact Each row includes its `preview`, and no `last`. It needs the feature `compact`.
+     * @param bySortTime Orders and pages the list by `sort_time`, and not by `active`. Over HTTP this is the
+     * default.
      */
     @JvmSynthetic
     suspend fun listConversations(
@@ -1158,10 +1196,12 @@ abstract class Routes internal constructor(
         title: String? = null,
         current: Boolean? = null,
         previews: Boolean? = null,
+        compact: Boolean? = null,
+        bySortTime: Boolean? = null,
     ): ConversationsPage = http.call(
         "GET",
         "/v1/conversations",
-        query = mapOf("which" to which, "page" to page, "limit" to limit, "tag" to tag, "unread" to unread, "with" to with, "with_cursor" to withCursor, "changed_since" to changedSince, "tags" to tags, "title" to title, "current" to current, "previews" to previews),
+        query = mapOf("which" to which, "page" to page, "limit" to limit, "tag" to tag, "unread" to unread, "with" to with, "with_cursor" to withCursor, "changed_since" to changedSince, "tags" to tags, "title" to title, "current" to current, "previews" to previews, "compact" to compact, "by_sort_time" to bySortTime),
     ).let { parse(ConversationsPage.serializer(), it) }
 
     /** Lists your conversations. */
@@ -1179,12 +1219,14 @@ abstract class Routes internal constructor(
         title: String? = null,
         current: Boolean? = null,
         previews: Boolean? = null,
-    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with, withCursor, changedSince, tags, title, current, previews) }
+        compact: Boolean? = null,
+        bySortTime: Boolean? = null,
+    ): CompletableFuture<ConversationsPage> = eagerly { listConversations(which, page, limit, tag, unread, with, withCursor, changedSince, tags, title, current, previews, compact, bySortTime) }
 
     /**
      * Pins, mutes or hides a conversation, marks it as unread, or sets its notifications.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      */
     @JvmSynthetic
     suspend fun changeConversation(
@@ -1205,8 +1247,8 @@ abstract class Routes internal constructor(
 
     /**
      * Deletes a room or a direct chat permanently, and answers 202 if that takes longer.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
      */
@@ -1230,8 +1272,8 @@ abstract class Routes internal constructor(
 
     /**
      * Makes new messages disappear after a time; in a direct chat, only your own.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      */
     @JvmSynthetic
     suspend fun setDisappearing(
@@ -1252,8 +1294,8 @@ abstract class Routes internal constructor(
 
     /**
      * Marks all messages up to the given seq as read.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      */
     @JvmSynthetic
     suspend fun markRead(
@@ -1274,8 +1316,8 @@ abstract class Routes internal constructor(
 
     /**
      * Shows others that you are typing.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      */
     @JvmSynthetic
     suspend fun showTyping(
@@ -1293,8 +1335,8 @@ abstract class Routes internal constructor(
 
     /**
      * Finds messages that have all of the words.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param page The `next` of the previous answer. It takes the place of `before`.
      * @param limit The greatest number of messages on the page, up to 50.
      * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
@@ -1386,8 +1428,8 @@ abstract class Routes internal constructor(
 
     /**
      * Downloads a file of a message, or a range of it.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param ticket The ticket from the `url` of a file or from an `avatar_url`. It takes the place of a token.
      * @param index The position of the file among the message's attachments. The first is 0.
@@ -1426,8 +1468,8 @@ abstract class Routes internal constructor(
 
     /**
      * Makes a file of a message yours, so that you may send it in other messages.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param index The position of the file among the message's attachments. The first is 0.
      * @param thumbnail The request keeps the thumbnail of the file, and not the file itself.
@@ -1501,7 +1543,7 @@ abstract class Routes internal constructor(
 
     /**
      * Shows a room.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun getRoom(
@@ -1519,7 +1561,7 @@ abstract class Routes internal constructor(
 
     /**
      * Changes the settings of a room.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun changeRoom(
@@ -1540,7 +1582,7 @@ abstract class Routes internal constructor(
 
     /**
      * Dissolves a room, so that members can only read it and leave it.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun dissolveRoom(
@@ -1558,7 +1600,7 @@ abstract class Routes internal constructor(
 
     /**
      * Creates the managed room with the app's key, unless it exists.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun putRoom(
@@ -1579,7 +1621,7 @@ abstract class Routes internal constructor(
 
     /**
      * Pins a message for all members.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -1600,7 +1642,7 @@ abstract class Routes internal constructor(
 
     /**
      * Unpins a message.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -1621,7 +1663,7 @@ abstract class Routes internal constructor(
 
     /**
      * Reads the pinned messages that you may see.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param limit The greatest number of messages on the page, up to 256. The default is 50.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
      * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
@@ -1651,11 +1693,13 @@ abstract class Routes internal constructor(
 
     /**
      * Lists the members of a room, and shows its settings.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
      * @param limit The greatest number of users on the page, up to 256.
      * @param with With `people` in this list, the page includes the profiles of the users whom it names. With
      * `data`, it includes the app's data of memberships and profiles.
+     * @param prefix Lists only the members whose name or display name has words that begin with these. The page
+     * includes their profiles.
      */
     @JvmSynthetic
     suspend fun listMembers(
@@ -1664,11 +1708,12 @@ abstract class Routes internal constructor(
         page: String? = null,
         limit: Long? = null,
         with: List<String>? = null,
+        prefix: String? = null,
     ): MembersPage = http.call(
         "GET",
         "/v1/rooms/{room}/members",
         path = mapOf("room" to room),
-        query = mapOf("which" to which, "page" to page, "limit" to limit, "with" to with),
+        query = mapOf("which" to which, "page" to page, "limit" to limit, "with" to with, "prefix" to prefix),
     ).let { parse(MembersPage.serializer(), it) }
 
     /** Lists the members of a room, and shows its settings. */
@@ -1679,11 +1724,12 @@ abstract class Routes internal constructor(
         page: String? = null,
         limit: Long? = null,
         with: List<String>? = null,
-    ): CompletableFuture<MembersPage> = eagerly { listMembers(room, which, page, limit, with) }
+        prefix: String? = null,
+    ): CompletableFuture<MembersPage> = eagerly { listMembers(room, which, page, limit, with, prefix) }
 
     /**
      * Adds members.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun addMembers(
@@ -1704,7 +1750,7 @@ abstract class Routes internal constructor(
 
     /**
      * Changes a member's role, mute or data.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -1728,7 +1774,7 @@ abstract class Routes internal constructor(
 
     /**
      * Removes a member.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -1748,8 +1794,34 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change?> = eagerly { removeMember(room, member) }
 
     /**
+     * Takes one or all messages of a user off the screens of a live room.
+     * @param room The id of a room, or key: and the app's key.
+     * @param member The user, as @ and the name. API keys may also write id: and the app's id.
+     * @param time The `time` of one message. Without it, all messages of the authors are cleared.
+     */
+    @JvmSynthetic
+    suspend fun clearLiveMessages(
+        room: String,
+        member: String,
+        time: Long? = null,
+    ): Unit = http.call(
+        "DELETE",
+        "/v1/rooms/{room}/live-messages/{member}",
+        path = mapOf("room" to room, "member" to member),
+        query = mapOf("time" to time),
+    ).let { }
+
+    /** Takes one or all messages of a user off the screens of a live room. */
+    @JvmOverloads
+    fun clearLiveMessagesAsync(
+        room: String,
+        member: String,
+        time: Long? = null,
+    ): CompletableFuture<Unit> = eagerly { clearLiveMessages(room, member, time) }
+
+    /**
      * Bans a user, and can recall the user's recent messages.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -1773,7 +1845,7 @@ abstract class Routes internal constructor(
 
     /**
      * Ends a ban.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -1794,7 +1866,7 @@ abstract class Routes internal constructor(
 
     /**
      * Admits a user who has asked to join.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -1815,7 +1887,7 @@ abstract class Routes internal constructor(
 
     /**
      * Refuses a user who has asked to join.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param member The user, as @ and the name. API keys may also write id: and the app's id.
      */
     @JvmSynthetic
@@ -1836,7 +1908,7 @@ abstract class Routes internal constructor(
 
     /**
      * Shows admins the room's log of invitations, bans and mutes, newest first.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      * @param before The page has only entries with a lower number than this. With 0 it begins at the newest
      * entry.
      * @param page The `next` of the previous answer. It takes the place of `before`.
@@ -1866,7 +1938,7 @@ abstract class Routes internal constructor(
 
     /**
      * Makes a link into a room; only this answer has its code.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun makeLink(
@@ -1887,7 +1959,7 @@ abstract class Routes internal constructor(
 
     /**
      * Lists your links into a room; admins get all of its links.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun listLinks(
@@ -1905,7 +1977,7 @@ abstract class Routes internal constructor(
 
     /**
      * Joins a room by a link, or shows the room to which the link leads.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun enterByLink(
@@ -1926,7 +1998,7 @@ abstract class Routes internal constructor(
 
     /**
      * Revokes a link.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun revokeLink(
@@ -1946,7 +2018,7 @@ abstract class Routes internal constructor(
 
     /**
      * Joins a room, or asks an admin for admission and answers 202.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun joinRoom(
@@ -1964,7 +2036,7 @@ abstract class Routes internal constructor(
 
     /**
      * Leaves a room.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun leaveRoom(
@@ -2002,6 +2074,27 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Session> = eagerly { importAccount(name, body) }
 
     /**
+     * Creates the managed room with the app's key, or updates the given settings.
+     * @param room The id of a room, or key: and the app's key.
+     */
+    @JvmSynthetic
+    suspend fun upsertRoom(
+        room: String,
+        body: UpsertRoomBody,
+    ): Room = http.call(
+        "PUT",
+        "/v1/rooms/{room}/settings",
+        path = mapOf("room" to room),
+        body = jsonBody(UpsertRoomBody.serializer(), body),
+    ).let { parse(Room.serializer(), it) }
+
+    /** Creates the managed room with the app's key, or updates the given settings. */
+    fun upsertRoomAsync(
+        room: String,
+        body: UpsertRoomBody,
+    ): CompletableFuture<Room> = eagerly { upsertRoom(room, body) }
+
+    /**
      * Issues a short token for a user, and creates the account if it does not exist.
      * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
@@ -2021,6 +2114,21 @@ abstract class Routes internal constructor(
         name: String,
         body: IssueTokenBody,
     ): CompletableFuture<ShortToken> = eagerly { issueToken(name, body) }
+
+    /** Issues a read-only token for anonymous viewers of watchable rooms. */
+    @JvmSynthetic
+    suspend fun issueViewerToken(
+        body: IssueViewerTokenBody,
+    ): ShortToken = http.call(
+        "POST",
+        "/v1/viewer-tokens",
+        body = jsonBody(IssueViewerTokenBody.serializer(), body),
+    ).let { parse(ShortToken.serializer(), it) }
+
+    /** Issues a read-only token for anonymous viewers of watchable rooms. */
+    fun issueViewerTokenAsync(
+        body: IssueViewerTokenBody,
+    ): CompletableFuture<ShortToken> = eagerly { issueViewerToken(body) }
 
     /**
      * Lists the users whom a user has blocked.
@@ -2065,8 +2173,8 @@ abstract class Routes internal constructor(
 
     /**
      * Shows the settings and the current and past members of a conversation.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
      * @param timers The `timers` of an earlier answer. It asks for a page of scheduled messages and reminders
      * in place of members.
@@ -2205,6 +2313,42 @@ abstract class Routes internal constructor(
     ): CompletableFuture<ByteArray> = eagerly { exportUserFile(name, sha256, range) }
 
     /**
+     * Keeps a user out, stops their notifications, and frees their seat in the tenant.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     */
+    @JvmSynthetic
+    suspend fun deactivateUser(
+        name: String,
+    ): User = http.call(
+        "POST",
+        "/v1/users/{name}/deactivate",
+        path = mapOf("name" to name),
+    ).let { parse(User.serializer(), it) }
+
+    /** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
+    fun deactivateUserAsync(
+        name: String,
+    ): CompletableFuture<User> = eagerly { deactivateUser(name) }
+
+    /**
+     * Lets a deactivated user in again, if the tenant has a free seat.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     */
+    @JvmSynthetic
+    suspend fun reactivateUser(
+        name: String,
+    ): User = http.call(
+        "POST",
+        "/v1/users/{name}/reactivate",
+        path = mapOf("name" to name),
+    ).let { parse(User.serializer(), it) }
+
+    /** Lets a deactivated user in again, if the tenant has a free seat. */
+    fun reactivateUserAsync(
+        name: String,
+    ): CompletableFuture<User> = eagerly { reactivateUser(name) }
+
+    /**
      * Closes an account, and begins to erase its data from the disks of all nodes.
      * @param name The user, as @ and the name. API keys may also write id: and the app's id.
      */
@@ -2239,6 +2383,24 @@ abstract class Routes internal constructor(
     fun getErasureAsync(
         name: String,
     ): CompletableFuture<Erasure> = eagerly { getErasure(name) }
+
+    /**
+     * Tells how far the deletion of an account has come.
+     * @param name The user, as @ and the name. API keys may also write id: and the app's id.
+     */
+    @JvmSynthetic
+    suspend fun getUserDeletion(
+        name: String,
+    ): Deletion = http.call(
+        "GET",
+        "/v1/users/{name}/deletion",
+        path = mapOf("name" to name),
+    ).let { parse(Deletion.serializer(), it) }
+
+    /** Tells how far the deletion of an account has come. */
+    fun getUserDeletionAsync(
+        name: String,
+    ): CompletableFuture<Deletion> = eagerly { getUserDeletion(name) }
 
     /**
      * Sends a message to every account.
@@ -2306,8 +2468,8 @@ abstract class Routes internal constructor(
 
     /**
      * Adds named data to anybody's message.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param annotation The name of the annotation.
      */
@@ -2334,8 +2496,8 @@ abstract class Routes internal constructor(
 
     /**
      * Removes an annotation, or the link preview of your message.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param annotation The name of the annotation.
      */
@@ -2359,8 +2521,8 @@ abstract class Routes internal constructor(
 
     /**
      * Replaces your vote in a poll.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -2384,8 +2546,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists who has voted for what in a poll.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param page The `next` of the previous answer. Leave it out to get the first page.
      * @param limit The greatest number of users on the page, up to 256.
@@ -2414,8 +2576,8 @@ abstract class Routes internal constructor(
 
     /**
      * Ends a poll.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -2436,8 +2598,8 @@ abstract class Routes internal constructor(
 
     /**
      * Sends a small event to the members who are online, without storing it.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      */
     @JvmSynthetic
     suspend fun sendSignal(
@@ -2458,8 +2620,8 @@ abstract class Routes internal constructor(
 
     /**
      * Stores a message that the node sends later.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
      * gets the first answer.
      */
@@ -2508,8 +2670,8 @@ abstract class Routes internal constructor(
 
     /**
      * Cancels a scheduled message, or dismisses one that was refused.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param scheduled The id of the scheduled message.
      */
     @JvmSynthetic
@@ -2530,8 +2692,8 @@ abstract class Routes internal constructor(
 
     /**
      * Asks for the event timer.unread for each member who has not read the message in time.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -2555,8 +2717,8 @@ abstract class Routes internal constructor(
 
     /**
      * Cancels the reminder of a message.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -2577,8 +2739,8 @@ abstract class Routes internal constructor(
 
     /**
      * Lists the messages with pictures or files, newest first.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param sender Only messages of this user are found.
      * @param page The `next` of the previous answer. It takes the place of `before`.
      * @param with With `people`, the page has the profiles of the users that it names.
@@ -2696,7 +2858,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<ActiveRooms> = eagerly { queryRooms(tags, type, member, page, limit) }
 
     /**
-     * Creates, suspends or resumes a tenant, or schedules its deletion.
+     * Creates, suspends or resumes a tenant.
      * @param tenant The name of the tenant.
      */
     @JvmSynthetic
@@ -2710,7 +2872,7 @@ abstract class Routes internal constructor(
         body = jsonBody(PutTenantBody.serializer(), body),
     ).let { parse(Tenant.serializer(), it) }
 
-    /** Creates, suspends or resumes a tenant, or schedules its deletion. */
+    /** Creates, suspends or resumes a tenant. */
     fun putTenantAsync(
         tenant: String,
         body: PutTenantBody,
@@ -2819,6 +2981,98 @@ abstract class Routes internal constructor(
     ): CompletableFuture<TenantsPage> = eagerly { listTenants(page, limit) }
 
     /**
+     * Suspends a tenant, and deletes it after some days; a repeat keeps the date.
+     * @param tenant The name of the tenant.
+     */
+    @JvmSynthetic
+    suspend fun scheduleTenantDeletion(
+        tenant: String,
+        body: ScheduleTenantDeletionBody,
+    ): Deletion = http.call(
+        "PUT",
+        "/v1/tenants/{tenant}/deletion",
+        path = mapOf("tenant" to tenant),
+        body = jsonBody(ScheduleTenantDeletionBody.serializer(), body),
+    ).let { parse(Deletion.serializer(), it) }
+
+    /** Suspends a tenant, and deletes it after some days; a repeat keeps the date. */
+    fun scheduleTenantDeletionAsync(
+        tenant: String,
+        body: ScheduleTenantDeletionBody,
+    ): CompletableFuture<Deletion> = eagerly { scheduleTenantDeletion(tenant, body) }
+
+    /**
+     * Cancels the scheduled deletion of a tenant.
+     * @param tenant The name of the tenant.
+     */
+    @JvmSynthetic
+    suspend fun cancelTenantDeletion(
+        tenant: String,
+    ): Tenant = http.call(
+        "DELETE",
+        "/v1/tenants/{tenant}/deletion",
+        path = mapOf("tenant" to tenant),
+    ).let { parse(Tenant.serializer(), it) }
+
+    /** Cancels the scheduled deletion of a tenant. */
+    fun cancelTenantDeletionAsync(
+        tenant: String,
+    ): CompletableFuture<Tenant> = eagerly { cancelTenantDeletion(tenant) }
+
+    /**
+     * Tells when the deletion or erasure of a tenant begins, or how far it has come.
+     * @param tenant The name of the tenant.
+     */
+    @JvmSynthetic
+    suspend fun getTenantDeletion(
+        tenant: String,
+    ): Deletion = http.call(
+        "GET",
+        "/v1/tenants/{tenant}/deletion",
+        path = mapOf("tenant" to tenant),
+    ).let { parse(Deletion.serializer(), it) }
+
+    /** Tells when the deletion or erasure of a tenant begins, or how far it has come. */
+    fun getTenantDeletionAsync(
+        tenant: String,
+    ): CompletableFuture<Deletion> = eagerly { getTenantDeletion(tenant) }
+
+    /**
+     * Lists the changes of access, keys, settings and tenants, and the exports and deletions.
+     * @param tenant Only the records of this tenant, which may have been deleted. By default it is the tenant
+     * of the request, and without one the answer has all records.
+     * @param user Only the records whose target is this user, who may have been deleted.
+     * @param since Only records from this time on.
+     * @param until Only records before this time.
+     * @param page The `next` of the previous answer, or the `id` of a record. The page begins behind it.
+     * @param limit The most records in the page: up to 100, which is the default.
+     */
+    @JvmSynthetic
+    suspend fun listAuditRecords(
+        tenant: String? = null,
+        user: String? = null,
+        since: Long? = null,
+        until: Long? = null,
+        page: String? = null,
+        limit: Long? = null,
+    ): AuditPage = http.call(
+        "GET",
+        "/v1/audit-records",
+        query = mapOf("tenant" to tenant, "user" to user, "since" to since, "until" to until, "page" to page, "limit" to limit),
+    ).let { parse(AuditPage.serializer(), it) }
+
+    /** Lists the changes of access, keys, settings and tenants, and the exports and deletions. */
+    @JvmOverloads
+    fun listAuditRecordsAsync(
+        tenant: String? = null,
+        user: String? = null,
+        since: Long? = null,
+        until: Long? = null,
+        page: String? = null,
+        limit: Long? = null,
+    ): CompletableFuture<AuditPage> = eagerly { listAuditRecords(tenant, user, since, until, page, limit) }
+
+    /**
      * Creates or replaces a room type.
      * @param type The name of the room type.
      */
@@ -2908,7 +3162,7 @@ abstract class Routes internal constructor(
 
     /**
      * Makes a managed room equal to a roster, and creates it if the path has its key.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun putRoster(
@@ -2929,7 +3183,7 @@ abstract class Routes internal constructor(
 
     /**
      * Adds users of no tenant to a tenant's room.
-     * @param room The id of a room. API keys may also write key: and the app's key.
+     * @param room The id of a room, or key: and the app's key.
      */
     @JvmSynthetic
     suspend fun addOutsiders(
@@ -2997,6 +3251,70 @@ abstract class Routes internal constructor(
         type: String? = null,
     ): CompletableFuture<String> = eagerly { getWords(action, type) }
 
+    /** Changes the given settings of the whole app. */
+    @JvmSynthetic
+    suspend fun putSettings(
+        body: PutSettingsBody,
+    ): AppSettings = http.call(
+        "PUT",
+        "/v1/settings",
+        body = jsonBody(PutSettingsBody.serializer(), body),
+    ).let { parse(AppSettings.serializer(), it) }
+
+    /** Changes the given settings of the whole app. */
+    fun putSettingsAsync(
+        body: PutSettingsBody,
+    ): CompletableFuture<AppSettings> = eagerly { putSettings(body) }
+
+    /** Shows the settings of the whole app. */
+    @JvmSynthetic
+    suspend fun getSettings(): AppSettings = http.call(
+        "GET",
+        "/v1/settings",
+    ).let { parse(AppSettings.serializer(), it) }
+
+    /** Shows the settings of the whole app. */
+    fun getSettingsAsync(): CompletableFuture<AppSettings> = eagerly { getSettings() }
+
+    /**
+     * Replaces a word list of the whole app.
+     * @param action The list is the one to refuse, to mask or to flag.
+     */
+    @JvmSynthetic
+    suspend fun putAppWords(
+        action: String,
+        body: RequestBody,
+    ): Unit = http.call(
+        "PUT",
+        "/v1/settings/words/{action}",
+        path = mapOf("action" to action),
+        body = body,
+    ).let { }
+
+    /** Replaces a word list of the whole app. */
+    fun putAppWordsAsync(
+        action: String,
+        body: RequestBody,
+    ): CompletableFuture<Unit> = eagerly { putAppWords(action, body) }
+
+    /**
+     * Shows a word list of the whole app.
+     * @param action The list is the one to refuse, to mask or to flag.
+     */
+    @JvmSynthetic
+    suspend fun getAppWords(
+        action: String,
+    ): String = http.call(
+        "GET",
+        "/v1/settings/words/{action}",
+        path = mapOf("action" to action),
+    ).decodeToString()
+
+    /** Shows a word list of the whole app. */
+    fun getAppWordsAsync(
+        action: String,
+    ): CompletableFuture<String> = eagerly { getAppWords(action) }
+
     /**
      * Lists the cases that reports and word lists have opened.
      * @param page The `next` of the page before.
@@ -3026,8 +3344,8 @@ abstract class Routes internal constructor(
 
     /**
      * Shows a case with its evidence.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      * @param with With `people`, the answer has the profiles and the app's ids of the users whom it names.
      */
@@ -3052,9 +3370,31 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Case> = eagerly { getCase(conversation, seq, with) }
 
     /**
+     * Deletes a case with its evidence.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
+     * @param seq The seq of a message, which is its number in the conversation.
+     */
+    @JvmSynthetic
+    suspend fun deleteCase(
+        conversation: String,
+        seq: Long,
+    ): Unit = http.call(
+        "DELETE",
+        "/v1/conversations/{conversation}/cases/{seq}",
+        path = mapOf("conversation" to conversation, "seq" to seq),
+    ).let { }
+
+    /** Deletes a case with its evidence. */
+    fun deleteCaseAsync(
+        conversation: String,
+        seq: Long,
+    ): CompletableFuture<Unit> = eagerly { deleteCase(conversation, seq) }
+
+    /**
      * Dismisses a case, or erases its messages.
-     * @param conversation The id of a conversation, or @bob for the direct chat with bob. API keys may also
-     * write key:KEY or id:ID.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
      * @param seq The seq of a message, which is its number in the conversation.
      */
     @JvmSynthetic
@@ -3075,6 +3415,68 @@ abstract class Routes internal constructor(
         seq: Long,
         body: DecideCaseBody,
     ): CompletableFuture<Case> = eagerly { decideCase(conversation, seq, body) }
+
+    /**
+     * Deletes a room or a direct chat, and begins to erase its data from the disks of all nodes.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
+     * @param idempotencyKey A key that identifies the request. A repeat with the same key changes nothing, and
+     * gets the first answer.
+     */
+    @JvmSynthetic
+    suspend fun eraseConversation(
+        conversation: String,
+        idempotencyKey: String? = null,
+    ): Deletion = http.call(
+        "POST",
+        "/v1/conversations/{conversation}/erasure",
+        path = mapOf("conversation" to conversation),
+        header = mapOf("Idempotency-Key" to idempotencyKey),
+    ).let { parse(Deletion.serializer(), it) }
+
+    /** Deletes a room or a direct chat, and begins to erase its data from the disks of all nodes. */
+    @JvmOverloads
+    fun eraseConversationAsync(
+        conversation: String,
+        idempotencyKey: String? = null,
+    ): CompletableFuture<Deletion> = eagerly { eraseConversation(conversation, idempotencyKey) }
+
+    /**
+     * Tells how far the deletion or erasure of a conversation has come.
+     * @param conversation The id of a conversation, key:KEY, or @bob for the direct chat with bob. API keys may
+     * also write id:ID.
+     */
+    @JvmSynthetic
+    suspend fun getConversationDeletion(
+        conversation: String,
+    ): Deletion = http.call(
+        "GET",
+        "/v1/conversations/{conversation}/deletion",
+        path = mapOf("conversation" to conversation),
+    ).let { parse(Deletion.serializer(), it) }
+
+    /** Tells how far the deletion or erasure of a conversation has come. */
+    fun getConversationDeletionAsync(
+        conversation: String,
+    ): CompletableFuture<Deletion> = eagerly { getConversationDeletion(conversation) }
+
+    /**
+     * Deletes a tenant, and begins to erase its data from the disks of all nodes.
+     * @param tenant The name of the tenant.
+     */
+    @JvmSynthetic
+    suspend fun eraseTenant(
+        tenant: String,
+    ): Deletion = http.call(
+        "POST",
+        "/v1/tenants/{tenant}/erasure",
+        path = mapOf("tenant" to tenant),
+    ).let { parse(Deletion.serializer(), it) }
+
+    /** Deletes a tenant, and begins to erase its data from the disks of all nodes. */
+    fun eraseTenantAsync(
+        tenant: String,
+    ): CompletableFuture<Deletion> = eagerly { eraseTenant(tenant) }
 
     /** Changes your password; all your other devices are logged out. */
     @JvmSynthetic

@@ -8,6 +8,7 @@ import parley.chat.model.Change
 import parley.chat.model.ConversationsPage
 import parley.chat.model.Found
 import parley.chat.model.FoundAll
+import parley.chat.model.MembersPage
 import parley.chat.model.ReactionsPage
 import parley.chat.model.Scheduled
 import parley.chat.model.ScheduledPage
@@ -115,6 +116,11 @@ abstract class Additions internal constructor() : OutboxCalls() {
     ): ConversationsPage = ask("conversations", "tags" to tags, "title" to title, "page" to page, "limit" to limit)
         .conversations.expected()
 
+    /** Finds the members in whose names each word of [prefix] begins a word. The page has their profiles. */
+    @JvmSynthetic
+    suspend fun findMembers(room: String, prefix: String, limit: Long = 10): MembersPage =
+        ask("members", "room" to room, "prefix" to prefix, "limit" to limit).members.expected()
+
     /** Lists the followed threads that have unread replies, in all conversations. */
     @JvmSynthetic
     suspend fun unreadThreads(page: String? = null): UnreadThreadsPage =
@@ -181,6 +187,10 @@ abstract class Additions internal constructor() : OutboxCalls() {
         page: String? = null,
         limit: Long? = null,
     ): CompletableFuture<ConversationsPage> = eagerly { findConversations(tags, title, page, limit) }
+
+    @JvmOverloads
+    fun findMembersAsync(room: String, prefix: String, limit: Long = 10): CompletableFuture<MembersPage> =
+        eagerly { findMembers(room, prefix, limit) }
 
     @JvmOverloads
     fun unreadThreadsAsync(page: String? = null): CompletableFuture<UnreadThreadsPage> = eagerly { unreadThreads(page) }

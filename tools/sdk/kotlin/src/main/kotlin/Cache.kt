@@ -18,9 +18,15 @@ internal class Cache(
     private val outbox: Outbox,
     private val maxSize: Long,
     private val preloads: Boolean,
+    disk: DiskCache,
 ) : Live(session) {
-    val people = People(session, rows)
+    val media: MediaCache = MediaCache(disk, ::storedLinks)
+    val people = People(session, rows, media)
     val list = ConversationList(session, rows, this)
+    val watchedRooms = WatchedRooms(session, this)
+
+    /** The store may have profiles of users whom nothing names any more. */
+    var hasLostNames = false
     private val unsaved = HashSet<CachedConversation>()
     private val all = rows.load(CACHED_EXTENT, Extent.serializer()).mapValuesTo(HashMap()) { make(it.key, it.value) }
     private var loginTime = 0L
@@ -31,13 +37,13 @@ internal class Cache(
     private val tellsChanges get() = "changes" in session.features
 
     init {
-        rows.beforeCommit = ::save
+        rows.beforeCommit = { save() }
         session.onLoggedOut = ::drop
         outbox.onUnchanged = { all[it.conversation]?.receiveUnchanged(it) }
         outbox.onVoted = { id, seq, tally -> all[id]?.receiveTally(seq, tally) }
     }
 
-    fun of(id: String) = all.getOrPut(id) { make(id, Extent()) }
+    fun of(id: String) = all.getOrPut(id) { make(id, Extent(isLeft = watchedRooms.isOnlyWatched(id))) }
 
     /** Returns the last seq of a conversation that the list or a window may have shown. */
     fun headOf(id: String) = maxOf(list[id]?.head ?: 0, all[id]?.extent?.head ?: 0)
@@ -88,13 +94,17 @@ internal class Cache(
         val updated = frame.conversations?.takeIf { frame.id == null }?.conversations.orEmpty()
         if (updated.any { all[it.conversation]?.hasReplies == true }) list.doubt()
         frame.live?.let { all[it.conversation]?.receiveLive(it) }
+        frame.liveCleared?.run {
+            all[conversation]?.live?.removeAll { it.senderId == userId && it.time in since..until }
+        }
+        frame.people?.closed?.let(::forgetClosed)
         frame.hidden?.let { all[it.conversation]?.hide(it.seqs) }
         frame.sent?.run { of(conversation).reach(seq) }
         frame.change?.run { all[room]?.reach(seq) }
     }
 
     fun receiveAnswered(entry: Entry, sent: Sent) {
-        list.receiveAnswered(entry, sent)
+        if (!watchedRooms.isOnlyWatched(sent.conversation)) list.receiveAnswered(entry, sent)
         of(sent.conversation).receiveAnswered(entry, sent.seq)
     }
 
@@ -130,12 +140,23 @@ internal class Cache(
             unsaved -= it
             if (it.pagers.isEmpty()) all -= id
         }
-        for (prefix in listOf(CACHED_EXTENT, CACHED_CAN, CACHED_MEMBERS)) rows.delete(prefix + id)
+        for (prefix in listOf(CACHED_EXTENT, CACHED_NAMES, CACHED_CAN, CACHED_MEMBERS)) rows.delete(prefix + id)
+        media.noteChange(id)
+        hasLostNames = true
+    }
+
+    fun forgetUnnamedPeople() {
+        save()
+        if (!hasLostNames) return
+        hasLostNames = false
+        val listed = list.all.values.flatMap { it.last?.names.orEmpty() + listOfNotNull(it.partner) }
+        people.keepOnly(all.values.flatMapTo(HashSet(listed + session.me.user)) { it.names })
     }
 
     fun drop() {
         list.clear()
         people.clear()
+        media.clear()
         all.keys.toList().forEach(::remove)
         rows.clear(CACHE)
         session.changed.fire()
@@ -154,9 +175,27 @@ internal class Cache(
         while (true) {
             all.values.filter { session.hasPassed(it.extent.expires) }.forEach { it.changed() }
             list.expire()
+            forgetUnnamedPeople()
             session.changed.fire()
             delay(EXPIRY_TICK)
         }
+    }
+
+    /** The list's changes name the cached conversations that have changed, but omit those that the user has left. */
+    private fun forgetClosed(userIds: List<String>) {
+        people.forgetClosed(userIds)
+        list.doubt()
+        all.values.filter { x -> x.pagers.isNotEmpty() && x.names.any { userId(it) in userIds } }.forEach {
+            it.live.removeAll { x -> x.senderId in userIds }
+            it.invalidate()
+        }
+    }
+
+    private fun storedLinks(owner: String): List<String> {
+        val row = list[owner]
+        val preview = row?.last?.takeUnless { session.hasPassed(it.expiry) }
+        val picture = row?.pictureUrl ?: people.avatarOf(owner)
+        return all[owner]?.storedLinks.orEmpty() + preview?.links.orEmpty() + listOfNotNull(picture)
     }
 
     private fun find(id: String) = if (preloads) of(id) else all[id]
@@ -175,15 +214,21 @@ internal class Cache(
         }
 
     private fun save() {
-        unsaved.forEach { it.save() }
+        unsaved.forEach(::save)
         if (rows.cachedSize > maxSize) {
             val filled = all.values.filter { it.pagers.isEmpty() && it.extent.from <= it.extent.head }
             for (x in filled.sortedBy { it.extent.active }) {
                 if (!isCrowded) break
                 x.evict()
-                x.save()
+                save(x)
             }
         }
         unsaved.clear()
+        media.deleteUnlinked()
+    }
+
+    private fun save(x: CachedConversation) {
+        if (x.save()) hasLostNames = true
+        media.noteChange(x.id)
     }
 }

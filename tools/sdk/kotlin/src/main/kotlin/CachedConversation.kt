@@ -26,17 +26,26 @@ internal class CachedConversation(
     val reader = HistoryReader(session, this)
     val tail get() = stored.tail
     val pins get() = stored.pins
+    val threads get() = stored.threads
+    val storedLinks get() = stored.records.filter { !session.hasPassed(it.expiry) }.flatMap { it.links }
+
+    /** The users whom the store or a window names. */
+    val names get() = stored.names + (pagers.flatMap { it.timeline.records.values } + live).flatMap { it.names }
     val hasReplies get() = timelines().any { x -> x.records.values.any { (it.replyCount ?: 0) > 0 } }
     val pagers = ArrayList<Pager>()
 
     /** The messages of a live room, while a window shows it. */
     val live = ArrayList<Message>()
     private val early = TreeMap<Long, Message>() // The pushes behind a gap.
+
+    /** The watch of a non-member brings all records behind this seq, so the holes among them are no gaps. */
+    var watchedAfter: Long? = null
     private val user get() = session.me.user
 
     fun watch(pager: Pager, hasPins: Boolean) {
         pagers += pager
         reader.isUnchecked = true
+        pager.thread?.let { root -> threads[root] = threads.remove(root) ?: newThread(root) }
         if (hasPins && (!extent.keepsPins || extent.isLeft)) {
             extent.keepsPins = true
             extent.needsPins = true
@@ -55,9 +64,27 @@ internal class CachedConversation(
     // -- news --------------------------------------------------------------------------------------------------------
 
     fun receive(record: Message) {
+        watchedAfter = null
+        take(record)
+    }
+
+    /** Takes all that a non-member sees behind the seq [after]. */
+    fun receiveWatched(records: List<Message>, after: Long) {
+        watchedAfter = watchedAfter ?: after
+        records.forEach(::take)
+    }
+
+    /** Treats the room like one that the user has left, of which the store gets nothing. */
+    fun beginWatch() {
+        extent.isLeft = true
+        extent.needsPage = true
+        invalidate()
+    }
+
+    private fun take(record: Message) {
         if (record.seq <= extent.head) return
         if (!reader.isBehind && extent.head > 0) reader.gapClosesAt = steadyTime() + GAP_TIMEOUT
-        if (early.size < MAX_CACHED_MESSAGES) early[record.seq] = record
+        if (early.size < MAX_CACHED_MESSAGES) early[record.seq] = record else watchedAfter = null
         if (record.seq > extent.head + 1 && record is RevisionMessage && record.change == RevisionKind.RECALL) {
             everywhere { it.fold(record, user) }
         }
@@ -74,7 +101,7 @@ internal class CachedConversation(
         catchUp(row.head, isSkipped = session.skips(row.head - extent.head))
         row.keptFrom?.takeIf { it > 1 }?.let(::trim)
         if (extent.isLeft && pagers.isEmpty()) return evict()
-        if (hasMoved || row.revised == true && row.revisedSeqs == null) return invalidate()
+        if (hasMoved || (row.revised == true && row.revisedSeqs == null)) return invalidate()
         row.revisedSeqs?.let {
             it.forEach(reader::outdate)
             reader.doubtPins()
@@ -156,6 +183,7 @@ internal class CachedConversation(
         reader.doubtPins()
         val end = maxOf(tail.head, extent.wanted)
         if (tail.from <= end) extent.doubted = end
+        extent.staleThreads += threads.keys
         pagers.forEach(Pager::doubt)
         changed()
     }
@@ -164,6 +192,7 @@ internal class CachedConversation(
     fun evict() {
         tail.head = maxOf(tail.head, extent.wanted)
         early.clear()
+        threads.keys.retainAll(::isShown)
         empty()
         pins.records.clear()
         extent.answered.clear()
@@ -177,6 +206,7 @@ internal class CachedConversation(
     fun reset() {
         tail.head = 0
         extent.wanted = 0
+        watchedAfter = null
         val keepsPins = extent.keepsPins
         evict()
         extent.needsPage = true
@@ -188,7 +218,7 @@ internal class CachedConversation(
 
     // -- records -----------------------------------------------------------------------------------------------------
 
-    fun timelines() = listOf(tail, pins) + pagers.map { it.timeline }
+    fun timelines() = listOf(tail, pins) + threads.values + pagers.map { it.timeline }
 
     private fun everywhere(change: (Timeline) -> Unit) {
         timelines().forEach(change)
@@ -196,11 +226,14 @@ internal class CachedConversation(
     }
 
     /** Returns the timelines that get new messages. */
-    private fun ends() = pagers.filter { it.isAtEnd }.map { it.timeline } + tail
+    private fun ends() = pagers.filter { it.isAtEnd }.map { it.timeline } + threads.values + tail
 
     fun advance() {
         early.headMap(tail.head, true).clear()
-        while (true) append(early.remove(tail.head + 1) ?: break)
+        while (early.isNotEmpty()) {
+            if (early.firstKey() != tail.head + 1 && tail.head < (watchedAfter ?: Long.MAX_VALUE)) break
+            append(early.pollFirstEntry().value)
+        }
         extent.answered.removeAll { (it.sent?.seq ?: 0) <= tail.head }
         changed()
     }
@@ -242,9 +275,10 @@ internal class CachedConversation(
     }
 
     fun extend(older: Timeline) {
-        if (tail.from - 1 !in older.from..older.head) return
-        older.records.headMap(tail.from).values.forEach(tail::put)
-        tail.from = older.from
+        val newer = if (older.thread == null) tail else threads[older.thread] ?: return
+        if (newer.from - 1 !in older.from..older.head) return
+        older.records.headMap(newer.from).values.forEach(newer::put)
+        newer.from = older.from
         changed()
     }
 
@@ -254,12 +288,32 @@ internal class CachedConversation(
         tail.from = tail.head + 1
         extent.outdated.clear()
         extent.doubted = 0
+        extent.staleThreads.clear()
+        threads.replaceAll { root, _ -> newThread(root) }
+    }
+
+    private fun newThread(root: Long) = Timeline(tail.head + 1, tail.head, root).also { extent.staleThreads += root }
+
+    private fun isShown(root: Long) = pagers.any { it.thread == root }
+
+    /** The threads that were shown last keep their replies. */
+    private fun limitThreads() {
+        var room = MAX_CACHED_MESSAGES
+        for ((root, replies) in threads.toList().asReversed()) {
+            replies.keepLast(room)
+            replies.expire(session::hasPassed)
+            room -= replies.records.size
+            if (replies.records.isNotEmpty() || isShown(root) || (room > 0 && root in extent.staleThreads)) continue
+            threads -= root
+            extent.staleThreads -= root
+        }
     }
 
     /** Erases what has had its time, and lets the next commit call [save]. */
     fun changed() {
         tail.keepLast(MAX_CACHED_MESSAGES)
         tail.expire(session::hasPassed)
+        limitThreads()
         pins.records.values.removeAll { it !is ContentMessage || session.hasPassed(it.expires) }
         extent.answered.removeAll { session.hasPassed(it.sent?.expires) }
         extent.head = tail.head
@@ -267,6 +321,7 @@ internal class CachedConversation(
         onChange(this)
     }
 
+    /** Returns whether the store has lost a user's name. */
     fun save() = stored.save()
 }
 

@@ -31,6 +31,7 @@ import okhttp3.RequestBody
 import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.Message
+import parley.chat.model.Presence
 import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 import parley.chat.model.SetPushBody
@@ -53,7 +54,7 @@ class Chat private constructor(
     loaded: Map<String, String>,
     options: ChatOptions,
     login: suspend (String) -> Credentials,
-) : Additions(),
+) : MediaCalls(),
     Closeable {
     private val tasks = Tasks()
     private val rows = Rows(store, loaded, tasks)
@@ -63,19 +64,21 @@ class Chat private constructor(
     private val http = Http(url.toHttpUrl(), options.client ?: defaultClient, { tasks.call { session.key(it) } })
     private val uploads = Uploads(store.uploadFolder) { Backend(http.copy(url = session.address.toHttpUrl())) }
     private val outbox: Outbox = Outbox(session, rows, tasks, sealed, uploads) { entry, sent ->
-        inbox.fill(sent)
+        if (!cache.watchedRooms.isOnlyWatched(sent.conversation)) inbox.fill(sent)
         if (screens.isCaching) cache.receiveAnswered(entry, sent)
     }
     private val marks = ReadMarks(session, rows)
     private val pushToken = PushToken(session, rows)
     private val storesCache = options.cacheSize > 0 && store !is NoStore
+    private val disk = DiskCache(store.uploadFolder, if (storesCache) options.mediaCacheBytes else 0)
     private val cache: Cache = if (storesCache) {
-        Cache(session, rows, outbox, options.cacheSize, preloads = true)
+        Cache(session, rows, outbox, options.cacheSize, preloads = true, disk)
     } else {
         rows.clear(CACHE)
-        Cache(session, Rows(NoStore(), emptyMap(), tasks), outbox, DEFAULT_CACHE_SIZE.toLong(), preloads = false)
+        Cache(session, Rows(NoStore(), emptyMap(), tasks), outbox, DEFAULT_CACHE_SIZE.toLong(), preloads = false, disk)
     }
     private val screens: Screens = Screens(session, tasks, cache, marks)
+    private val presences = Presences(session)
     private val typedAt = HashMap<String, Long>()
     private val revoker = Logout(rows, http)
     private val received = MutableSharedFlow<ServerFrame>(0, MAX_UNREAD_FRAMES, BufferOverflow.DROP_OLDEST)
@@ -96,10 +99,12 @@ class Chat private constructor(
         if (storesCache) screens.startCache()
         tasks.spawn { marks.follow() }
         tasks.spawn { pushToken.follow() }
+        tasks.spawn { presences.follow() }
+        tasks.spawn { session.state.collect { if (session.online == null) presences.clear() } }
         tasks.spawn { session.keepOnline() }
         tasks.spawn { inbox.acknowledge() }
         tasks.spawn { inbox.catchUp() }
-        tasks.spawn { revoker.keepRevoking() }
+        tasks.spawn { revoker.keepRevoking(session) }
     }
 
     val state: StateFlow<State> = session.state.asStateFlow()
@@ -145,6 +150,24 @@ class Chat private constructor(
 
     /** The same list with display names, and with the messages of the outbox. */
     val list: Flow<List<ListRow>> = screens.list
+
+    /** Opens the list with a filter, and with the totals for a badge. Close it after use. */
+    @JvmOverloads
+    fun liveList(filter: ListFilter = ListFilter()): LiveList = screens.liveList(filter)
+
+    /** Watches a room, which the user need not have joined. Close the watch after use. */
+    fun watchRoom(room: String): RoomWatch {
+        screens.startCache()
+        return RoomWatch(session, tasks, cache.watchedRooms, idOf(room))
+    }
+
+    /** The presence of contacts and of watched users, by name. It is empty offline. Show all others as offline. */
+    val presence: StateFlow<Map<String, Presence>> = presences.all.asStateFlow()
+
+    /** Adds users to [presence], also after a reconnect. */
+    fun watch(names: Collection<String>) = names.map(::userNameOf).let { tasks.spawn { presences.watch(it) } }
+
+    fun unwatch(names: Collection<String>) = names.map(::userNameOf).let { tasks.spawn { presences.unwatch(it) } }
 
     /** Opens a view of a conversation or of one [thread], at its end or at the message [at]. Close it after use. */
     @JvmOverloads
@@ -256,7 +279,10 @@ class Chat private constructor(
     suspend fun request(name: String, fields: Map<String, Any?> = emptyMap()): ServerFrame =
         tasks.call { sealed.request(name, fields) }
 
-    /** An app is away in the background. Coming back also tests the connection. */
+    /** In the background the user is away, and the chat reconnects less often. Returning tests the connection. */
+    fun setBackground(on: Boolean) = setAway(on)
+
+    /** The earlier name of [setBackground]. */
     fun setAway(away: Boolean) = tasks.spawn { session.setAway(away) }
 
     /** Connects without a pause, or tests the connection. */
@@ -349,6 +375,8 @@ class Chat private constructor(
 
     private val ParleyException.isWanted get() = this === tasks.error && code in setOf("closed", "logged_out")
 
+    override suspend fun load(link: Link) = tasks.call { cache.media.load(link) { http.download(link) } }
+
     override suspend fun ask(name: String, vararg fields: Pair<String, Any?>) = request(name, fields.toMap())
 
     override suspend fun <T> add(
@@ -380,6 +408,7 @@ class Chat private constructor(
         withContext(NonCancellable) { orNull { tasks.call { inbox.flush() } } }
         end(ClosedException("closed", "the chat is closed")) {
             orNull {
+                if (screens.isCaching && !isClosed) cache.forgetUnnamedPeople()
                 rows.commit()
                 outbox.deleteCopies(ofAll = store is NoStore)
             }
@@ -448,7 +477,7 @@ class Chat private constructor(
             } catch (e: Exception) {
                 throw StoreException("the store cannot be opened: ${e.message}", e)
             }
-            return runCatching { Chat(url, user.removePrefix("@").lowercase(), store, loaded, options, login) }
+            return runCatching { Chat(url, userNameOf(user), store, loaded, options, login) }
                 .onFailure { store.close() }.getOrThrow()
         }
     }

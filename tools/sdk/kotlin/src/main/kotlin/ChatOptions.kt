@@ -17,6 +17,13 @@ class ChatOptions(
             field = value
         }
 
+    /** The greatest size of the files that [Chat.media] keeps on the disk. With 0 it keeps none. */
+    var mediaCacheBytes: Long = 100_000_000
+        set(value) {
+            require(value >= 0) { "mediaCacheBytes must be at least 0, not $value" }
+            field = value
+        }
+
     /**
      * The device skips what it has missed of a conversation if that is more records than this. With 0 it skips nothing.
      *

@@ -6,6 +6,7 @@ import parley.chat.model.ContentMessage
 import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.Message
+import parley.chat.model.ReadCounts
 import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 
@@ -76,11 +77,12 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
 
     override fun receive(frame: ServerFrame) {
         if (frame.session != null) isCurrent = false
-        if (frame.session != null || !session.isExact && needsRowUpdate(frame)) doubt()
+        if (frame.session != null || (!session.isExact && needsRowUpdate(frame))) doubt()
         if (frame.id == null) frame.conversations?.let(::take) else frame.conversation?.let(::takeSettings)
+        frame.counts?.let(::takeCounts)
         frame.message?.let { advance(it.conversation, listOf(it), it.seq) }
         // The node does not push this device's own records.
-        frame.history?.let {
+        frame.history?.takeUnless { cache.watchedRooms.isOnlyWatched(it.conversation) }?.let {
             if ((answered[it.conversation]?.sent?.seq ?: 0) < it.first) answered -= it.conversation // It was deleted.
             advance(it.conversation, it.messages, it.head)
         }
@@ -90,6 +92,7 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
     override suspend fun refresh() {
         changes.settle { while (readChanges()) continue }
         isCurrent = true
+        cache.hasLostNames = true
         session.changed.fire()
         if (changes.isRaised) delay(REFRESH_PAUSE)
     }
@@ -120,7 +123,7 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
 
     private suspend fun readPage(fields: Fields): ConversationsPage? {
         val asked = fields + mapOf("which" to "all", "limit" to PAGE, "previews" to true.takeIf { session.isExact })
-        return session.request("conversations", asked).conversations?.also {
+        return session.request("conversations", asked + ("compact" to session.compact)).conversations?.also {
             if (it.tooOld == true) cache.drop()
             take(it)
         }
@@ -142,7 +145,7 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
 
     private fun previewOf(row: Conversation, known: Conversation?): Message? = when {
         session.isExact -> row.preview
-        row.last == null || row.last is ContentMessage && row.last.apart != true -> row.last
+        row.last == null || (row.last is ContentMessage && row.last.apart != true) -> row.last
         else -> known?.revisedBy(row.last)?.last
     }
 
@@ -153,6 +156,16 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
             known.copy(pinned = row.pinned, hidden = row.hidden, mutedUntil = row.mutedUntil)
                 .copy(notify = row.notify, unreadFrom = row.unreadFrom),
         )
+    }
+
+    /** The counts hold only for their head. A later own message has left nothing to count. */
+    private fun takeCounts(x: ReadCounts) {
+        val known = rows[x.conversation]?.copy(unreadFrom = x.unreadFrom) ?: return doubt()
+        if (known.head == x.head) {
+            return put(known.copy(read = x.read, unread = x.unread ?: 0, mentions = x.mentions ?: 0))
+        }
+        put(cache.readUpTo(known, x.read))
+        if (known.head < x.head || known.unread > 0) doubt()
     }
 
     /** Applies [records] of a conversation that is known to reach [head]. */
@@ -172,6 +185,7 @@ internal class ConversationList(session: Session, private val stored: Rows, priv
         if (row.head >= (answered[row.conversation]?.sent?.seq ?: 0)) answered -= row.conversation
         if (rows.put(row.conversation, row) == row) return
         stored.put(CACHED_ROW + row.conversation, Conversation.serializer(), row)
+        cache.media.noteChange(row.conversation)
     }
 
     private fun remove(id: String) {

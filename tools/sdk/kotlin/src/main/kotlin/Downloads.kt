@@ -17,3 +17,7 @@ internal suspend fun Backend.downloadInParts(message: ContentMessage, target: Ou
         withContext(Dispatchers.IO) { target.write(part) }
     }
 }
+
+/** Uses the device's token instead of a ticket. */
+internal suspend fun Http.download(link: Link): ByteArray =
+    call("GET", link.path, query = link.parameters.associate { it.substringBefore("=") to it.substringAfter("=") })

@@ -38,7 +38,7 @@ class FileStore(private val folder: File) : Store {
         val line = lineOf(changes)
         room -= line.size
         // A snapshot removes what a logout has deleted from the file.
-        if (room < 0 || IDENTITY in changes && IDENTITY !in rows) return writeSnapshot()
+        if (room < 0 || (IDENTITY in changes && IDENTITY !in rows)) return writeSnapshot()
         save(journal, line, true)
         hasOldRows = replaces
     }

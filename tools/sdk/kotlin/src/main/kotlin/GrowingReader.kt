@@ -38,7 +38,7 @@ internal class GrowingReader(session: Session, private val id: String) : Live(se
         frame.message?.run { texts.remove(senderId to clientId?.counter) }
         val piece = frame.piece?.takeIf { it.conversation == id } ?: return
         val key = piece.senderId to piece.counter
-        if (piece.over == true || (frame.id ?: 0) > 0 && key !in texts) { // An answer may come after the end.
+        if (piece.over == true || ((frame.id ?: 0) > 0 && key !in texts)) { // An answer may come after the end.
             texts.remove(key)
             return
         }

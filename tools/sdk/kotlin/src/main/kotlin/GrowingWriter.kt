@@ -95,7 +95,7 @@ internal class GrowingWriter(
         val unsent = unsent()
         val fields: Fields = when {
             isOver && failure == null -> place + mapOf("step" to "end", "text" to text)
-            unsent.isNotEmpty() || held > 0 && !isOver ->
+            unsent.isNotEmpty() || (held > 0 && !isOver) ->
                 place + mapOf("offset" to held, "text" to unsent, "stoppable" to stoppable.takeIf { it })
             !isOver -> return null
             held > 0 -> mapOf("step" to "interrupt")

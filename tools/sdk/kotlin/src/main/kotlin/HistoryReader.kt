@@ -23,10 +23,11 @@ internal class HistoryReader(private val session: Session, private val conversat
     var failedAt = 0L
     private val mustAsk get() = extent.needsPage || isUnchecked
     val isBehind get() = mustAsk || extent.head < extent.wanted
-    private val isDue get() = mustAsk || isBehind && gapClosesAt <= steadyTime()
+    private val isDue get() = mustAsk || (isBehind && gapClosesAt <= steadyTime())
 
     /** It waits for the missing pushes, because they have each message as it was written. */
-    val mustRenew get() = !isBehind && (extent.doubted > 0 || extent.outdated.isNotEmpty())
+    val mustRenew
+        get() = !isBehind && (extent.doubted > 0 || extent.outdated.isNotEmpty() || extent.staleThreads.isNotEmpty())
     val isStale get() = isDue || extent.needsPins || mustRenew
 
     /** No message needs the records that follow the head. */
@@ -45,7 +46,7 @@ internal class HistoryReader(private val session: Session, private val conversat
     }
 
     fun outdate(seq: Long?) {
-        if (seq == null || seq <= tail.head && readers.isEmpty() && known(seq) == null) return
+        if (seq == null || (seq <= tail.head && readers.isEmpty() && known(seq) == null)) return
         ++outdatings
         extent.outdated += seq
     }
@@ -56,7 +57,9 @@ internal class HistoryReader(private val session: Session, private val conversat
             extent.needsPage && tail.head >= extent.wanted -> readEnd()
             isDue -> readOn()
             extent.needsPins -> readPins()
-            mustRenew -> if (extent.doubted > 0) readDoubted() else readAgain(extent.outdated.first())
+            mustRenew && extent.doubted > 0 -> readDoubted()
+            mustRenew && extent.outdated.isNotEmpty() -> readAgain(extent.outdated.first())
+            mustRenew -> readThread(extent.staleThreads.first())
         }
         conversation.advance()
     }
@@ -69,7 +72,7 @@ internal class HistoryReader(private val session: Session, private val conversat
         if (page.more && page.messages.isNotEmpty()) {
             if (back) found.from = page.messages.first().seqBefore + 1 else found.head = page.messages.last().seq
         }
-        if (thread == null) conversation.extend(found)
+        conversation.extend(found)
         return found
     }
 
@@ -110,7 +113,7 @@ internal class HistoryReader(private val session: Session, private val conversat
         isUnchecked = false
         shortReads = if (tail.head < wanted) shortReads + 1 else 0
         if (shortReads > 0) gapClosesAt = steadyTime() + GAP_TIMEOUT
-        if (shortReads > 2) extent.wanted = tail.head
+        if (shortReads >= MAX_FRUITLESS_READS) extent.wanted = tail.head
     }
 
     private suspend fun readPins() {
@@ -133,6 +136,17 @@ internal class HistoryReader(private val session: Session, private val conversat
             extent.doubted = found.from - 1
         }
         if (minOf(extent.doubted, tail.head) < tail.from) extent.doubted = 0
+    }
+
+    private suspend fun readThread(root: Long) {
+        val replies = conversation.threads[root]
+        if (replies != null && root < tail.head) {
+            val found = read(1, tail.head, true, maxOf(CACHED_PAGE, replies.records.size), root) ?: return
+            replies.renew(found)
+            replies.records.headMap(found.from).clear()
+            replies.from = maxOf(replies.from, found.from)
+        }
+        extent.staleThreads -= root
     }
 
     private suspend fun readAgain(seq: Long) {

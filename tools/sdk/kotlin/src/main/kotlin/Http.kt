@@ -7,6 +7,7 @@ import kotlinx.coroutines.delay
 import kotlinx.coroutines.future.future
 import kotlinx.coroutines.suspendCancellableCoroutine
 import kotlinx.serialization.DeserializationStrategy
+import kotlinx.serialization.Serializable
 import kotlinx.serialization.SerializationStrategy
 import okhttp3.Call
 import okhttp3.Callback
@@ -20,7 +21,6 @@ import okhttp3.RequestBody
 import okhttp3.RequestBody.Companion.toRequestBody
 import okhttp3.Response
 import okio.BufferedSink
-import parley.chat.model.Problem
 import java.io.IOException
 import java.net.URLEncoder
 import java.util.UUID
@@ -120,7 +120,9 @@ internal data class Http(
 
             override fun onResponse(call: Call, response: Response) = try {
                 val bytes = response.use { it.body?.bytes() } ?: ByteArray(0)
-                waiting.resumeWith(runCatching { if (response.isSuccessful) bytes else throw errorOf(response, bytes) })
+                val pause = (response.header("Retry-After")?.toIntOrNull() ?: 0) * 1000L
+                val error = if (response.isSuccessful) null else errorOf(url.host, response.code, bytes, pause)
+                waiting.resumeWith(error?.let { Result.failure(it) } ?: Result.success(bytes))
             } catch (e: IOException) {
                 onFailure(call, e)
             }
@@ -129,17 +131,18 @@ internal data class Http(
         waiting.invokeOnCancellation { call.cancel() }
         call.enqueue(callback)
     }
+}
 
-    private fun errorOf(response: Response, bytes: ByteArray): ParleyException {
-        val pause = (response.header("Retry-After")?.toIntOrNull() ?: 0) * 1000L
-        return try {
-            val problem = parse(Problem.serializer(), bytes)
-            RefusedException(problem.code, problem.title, problem.retryable == true, pause, problem.stopped == true)
-        } catch (_: NetworkException) { // A proxy has answered.
-            val isRetryable = response.code in setOf(429, 502, 503, 504)
-            NetworkException("${url.host} answers with HTTP ${response.code}", null, "bad_status", isRetryable, pause)
-        }
-    }
+/** The fields by which an error is Parley's own. */
+@Serializable
+private class Problem(val code: String, val title: String, val retryable: Boolean = false, val stopped: Boolean = false)
+
+/** Decides what is retried (docs/build/clients.md, S15). [pause] is that of `Retry-After`. */
+internal fun errorOf(host: String, status: Int, body: ByteArray, pause: Long): ParleyException = try {
+    parse(Problem.serializer(), body).run { RefusedException(code, title, retryable, pause, stopped) }
+} catch (_: NetworkException) { // A proxy has answered.
+    val isRetryable = status == 408 || status == 429 || status in 500..599
+    NetworkException("$host answers with HTTP $status", null, "bad_status", isRetryable, pause)
 }
 
 /** Keeps OkHttp from repeating a request by itself. */

@@ -13,6 +13,8 @@ internal fun conversationId(user: String, to: String): String {
     return hash("direct:".toByteArray() + a.toByteArray() + b.toByteArray()).hex()
 }
 
+internal fun userNameOf(text: String) = text.removePrefix("@").lowercase()
+
 internal fun userId(name: String): String = hashOfUser(name).hex()
 
 private fun hashOfUser(name: String) = hash("user:$name".encodeUtf8().toAsciiLowercase().toByteArray())

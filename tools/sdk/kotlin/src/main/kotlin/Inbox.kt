@@ -23,6 +23,8 @@ private class Position(
     @Transient var complete: Long = 0,
     /** The time at which a gap is read from history. */
     @Transient var readAt: Long = 0,
+    /** The reads in a row that have not narrowed the gap. */
+    @Transient var fruitlessReads: Int = 0,
 ) {
     /** Returns the end of the gap behind [handled], or [limit] if that is lower. */
     fun gapEnd(limit: Long) = minOf(limit, (buffer.higherKey(handled) ?: Long.MAX_VALUE) - 1)
@@ -58,7 +60,8 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     suspend fun peek(): Message {
         while (true) {
             (live.firstOrNull() ?: firstReady())?.let { return it }
-            val gap = due.entries.minByOrNull { it.value.readAt }?.takeIf { session.online != null }
+            val gap = due.entries.filter { it.value.fruitlessReads < MAX_FRUITLESS_READS }
+                .minByOrNull { it.value.readAt }?.takeIf { session.online != null }
             val left = gap?.let { it.value.readAt - steadyTime() } ?: Long.MAX_VALUE
             if (gap != null && left <= 0) read(gap.key, gap.value) else changed.await(left)
         }
@@ -149,7 +152,9 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
         frame.welcome?.let {
             pushed.clear()
             unacknowledged.clear()
+            due.values.forEach { it.fruitlessReads = 0 }
         }
+        frame.conversations?.removed?.forEach(::remove)
         if (session.isReset(frame)) reset()
         changed.fire()
     }
@@ -163,7 +168,16 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
         }
     }
 
-    private fun touch(id: String) = (positions.remove(id) ?: Position(latest = 0)).also { positions[id] = it }
+    private fun remove(id: String) {
+        buffered -= positions.remove(id)?.buffer?.size ?: return
+        due -= id
+        rows.delete(CURSOR + id)
+    }
+
+    private fun touch(id: String) = (positions.remove(id) ?: Position(latest = 0)).also {
+        positions[id] = it
+        it.fruitlessReads = 0
+    }
 
     private fun offer(id: String, seq: Long) = touch(id).run { if (start == 0L || seq < start) start = seq }
 
@@ -178,7 +192,7 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
     /** The conversation goes up to [head], and what is missing up to there is not pushed. */
     private fun reach(id: String, head: Long, isSkipped: Boolean = false) {
         val x = touch(id)
-        if (isSkipped || x.head > 0 && session.skips(head - x.head)) {
+        if (isSkipped || (x.head > 0 && session.skips(head - x.head))) {
             x.buffer.headMap(head, true).keys.toList().forEach { pass(x, it) }
             x.handled = maxOf(x.handled, head)
         }
@@ -234,6 +248,7 @@ internal class Inbox(private val session: Session, private val rows: Rows) {
             end = page.messages.lastOrNull()?.seq?.takeIf { page.more } ?: minOf(end, page.head)
         }
         x.complete = end
+        x.fruitlessReads = if (end <= x.handled) x.fruitlessReads + 1 else 0
         if (end <= x.handled) x.readAt = steadyTime() + GAP_TIMEOUT // The node's history does not reach so far yet.
     }
 }

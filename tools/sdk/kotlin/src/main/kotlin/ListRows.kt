@@ -23,6 +23,10 @@ internal fun newChat(entry: Entry): Conversation? {
 /** Only a message can be `last`. The node reports no erasure after the user has left, so such a row has none. */
 internal fun Conversation.showing(x: Message?) = copy(last = x.takeIf { it is ContentMessage && lastSeq == 0L })
 
+/** An older node states no `sort_time`, and its list is ordered by `active`. */
+internal fun Conversation.movedUp(time: Long) =
+    copy(active = maxOf(active, time), sortTime = sortTime?.let { maxOf(it, time) })
+
 /** Applies an edit, a recall or the tombstone of `last`. */
 internal fun Conversation.revisedBy(record: Message) = when {
     record is RevisionMessage && record.reaction == null && record.target == last?.seq -> showing(last.revised(record))
@@ -33,8 +37,8 @@ internal fun Conversation.revisedBy(record: Message) = when {
 /** Applies the record after `head`. */
 internal fun Conversation.followedBy(record: Message, user: String): Conversation {
     var row = copy(head = record.seq, active = if (record.aside == null) record.time else active)
-    if (record.apart == true || record !is ContentMessage && record !is RevisionMessage) return row
-    if (record is ContentMessage) row = row.showing(record)
+    if (record.apart == true || (record !is ContentMessage && record !is RevisionMessage)) return row
+    if (record is ContentMessage) row = row.showing(record).movedUp(record.time)
     if (record.sender == user) {
         if (record is ContentMessage) row = row.copy(hidden = false)
         return if (record.keepsUnread == true) row else row.copy(read = record.seq, unread = 0, mentions = 0)

@@ -4,6 +4,9 @@ import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.delay
 import parley.chat.model.ServerFrame
 
+/** A read that makes no progress is not repeated more often (docs/build/clients.md, R15). */
+internal const val MAX_FRUITLESS_READS = 3
+
 /** A part that follows the node: it takes in frames, and asks for what they do not tell. */
 internal abstract class Live(protected val session: Session) {
     /** [refresh] has something to ask the node. It is read whenever [Session.changed] fires. */
@@ -25,7 +28,7 @@ internal abstract class Live(protected val session: Session) {
                     refresh()
                     failures = 0
                 } catch (e: ParleyException) {
-                    delay(e.retryAfterMs + backoff(failures++))
+                    session.backOff(failures++, e.retryAfterMs)
                 }
                 session.changed.fire()
             }

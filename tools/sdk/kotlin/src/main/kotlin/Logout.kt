@@ -1,6 +1,5 @@
 package parley.chat
 
-import kotlinx.coroutines.delay
 import kotlinx.serialization.builtins.serializer
 
 /** Revokes the tokens of devices that have logged out, also after a restart. */
@@ -25,8 +24,8 @@ internal class Logout(private val rows: Rows, private val http: Http) {
         return true
     }
 
-    suspend fun keepRevoking() {
+    suspend fun keepRevoking(session: Session) {
         var failures = 0
-        while (!revoke()) delay(backoff(failures++))
+        while (!revoke()) session.backOff(failures++)
     }
 }

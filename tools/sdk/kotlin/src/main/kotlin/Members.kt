@@ -9,12 +9,16 @@ import parley.chat.model.ServerFrame
 @Serializable
 internal data class Marks(val delivered: Long = 0, val read: Long = 0, val threadsApart: Boolean = false)
 
+private fun Marks.raised(delivered: Long, read: Long) =
+    copy(delivered = maxOf(this.delivered, delivered), read = maxOf(this.read, read))
+
 internal fun Rows.marksOf(id: String) = get(CACHED_MEMBERS + id, Marks.serializer()) ?: Marks()
 
 /** Follows the receipts and the typing of a conversation's other members. */
 internal class Members(session: Session, private val rows: Rows, private val id: String) : Live(session) {
     private val doubt = Doubt()
     private val names = HashMap<String, String>() // By the users' ids.
+    private val cursors = HashMap<String, Marks>() // The same. A push may be newer than a page.
     private val typingUntil = LinkedHashMap<String, Long>()
     private val ownId = userId(session.me.user)
     private var marks: Marks
@@ -53,6 +57,10 @@ internal class Members(session: Session, private val rows: Rows, private val id:
     override suspend fun refresh() = doubt.settle {
         val page = session.ask("members", mapOf("room" to id, "limit" to MAX_MEMBERS_WITH_RECEIPTS))?.members
         names.clear()
+        if (page != null) { // The furthest reader may have left.
+            cursors.keys.retainAll(page.members.mapTo(HashSet()) { it.userId })
+            marks = marks.copy(delivered = 0, read = 0)
+        }
         for (member in page?.members.orEmpty()) {
             names[member.userId] = member.name
             raise(member.userId, member.delivered, member.read)
@@ -65,6 +73,7 @@ internal class Members(session: Session, private val rows: Rows, private val id:
 
     private fun raise(user: String, delivered: Long, read: Long) {
         if (user == ownId) return
-        marks = marks.let { it.copy(delivered = maxOf(it.delivered, delivered), read = maxOf(it.read, read)) }
+        val furthest = (cursors[user] ?: Marks()).raised(delivered, read).also { cursors[user] = it }
+        marks = marks.raised(furthest.delivered, furthest.read)
     }
 }

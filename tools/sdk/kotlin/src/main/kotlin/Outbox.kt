@@ -73,6 +73,7 @@ internal class Outbox(
         dropSuperseded(entry)
         save(entry)
         publish()
+        session.hurry()
         pump()
         rows.commit()
         return outcome
@@ -224,7 +225,7 @@ internal class Outbox(
             }
             entry.progress = 1.0
         } catch (e: ParleyException) {
-            if (isTransient(e)) return delay(e.retryAfterMs + backoff(entry.failures++))
+            if (isTransient(e)) return session.backOff(entry.failures++, e.retryAfterMs)
             if (entry.device.isEmpty()) return refuse(entry, e) // Otherwise the message may have arrived.
         }
         entry.uploadedOn = connection

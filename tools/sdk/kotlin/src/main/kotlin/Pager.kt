@@ -5,12 +5,17 @@ internal class Pager(
     session: Session,
     private val conversation: CachedConversation,
     private val pageSize: Int,
-    private val thread: Long?,
+    val thread: Long?,
 ) : Live(session) {
     var timeline = Timeline(1, 0, thread)
         private set
     private val capacity = maxOf(MAX_WINDOW_MESSAGES.toLong(), 2L * pageSize).coerceAtMost(1L shl 30).toInt()
     private val tail get() = conversation.tail
+
+    /** The cached part of the conversation, or that of the thread unless it must be read again. */
+    private val cached
+        get() = if (thread == null) tail else conversation.threads[thread].takeIf { thread !in staleThreads }
+    private val staleThreads get() = conversation.extent.staleThreads
     private val reader get() = conversation.reader
     private var anchor: Long? = null // The window moves here once the cache has come so far.
     private var wantsOlder = 0
@@ -21,7 +26,7 @@ internal class Pager(
 
     val isAtEnd get() = timeline.head >= tail.head
     private val isShort get() = timeline.records.size < if (thread == null) 1 else pageSize
-    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || (reader.isBehind || doubted > 0) && isShort
+    val isLoading get() = wantsOlder > 0 || wantsNewer > 0 || ((reader.isBehind || doubted > 0) && isShort)
     val isCurrent get() = !isLoading && !reader.isBehind && !reader.mustRenew && doubted == 0L
 
     override val isStale: Boolean get() {
@@ -65,10 +70,7 @@ internal class Pager(
     fun fill() {
         anchor?.takeIf { it <= tail.head }?.let(::jump)
         if (!reader.isBehind) anchor = null // No message has that seq.
-        val range = timeline.from to timeline.head
-        take(tail)
-        // Folded history has no thread-only replies, so the cache may lack some.
-        if (thread != null && range != timeline.from to timeline.head) doubted = timeline.head
+        if (thread == null) take(tail) else takeReplies(thread)
         timeline.expire(session::hasPassed)
     }
 
@@ -91,10 +93,18 @@ internal class Pager(
         wasAtEnd = isAtEnd
     }
 
+    /** The tail may lack thread-only replies, because folded history has none. */
+    private fun takeReplies(root: Long) {
+        for (source in listOfNotNull(conversation.threads[root], tail)) {
+            val range = timeline.from to timeline.head
+            take(source)
+            if (source !== cached && range != timeline.from to timeline.head) doubted = timeline.head
+        }
+    }
+
     private suspend fun readAgain() {
         val (before, end) = timeline to doubted
-        val isCached = thread == null && doubted in tail.from..tail.head
-        val page = if (isCached) tail else reader.read(1, doubted, true, limit, thread)
+        val page = cached?.takeIf { doubted in it.from..it.head } ?: reader.read(1, doubted, true, limit, thread)
         if (page == null || timeline !== before || doubted != end) return
         val first = if (isShort) timeline.from else timeline.records.firstKey()
         if (page.from <= first) timeline.from = page.records.lowerKey(first)?.let { it + 1 } ?: page.from

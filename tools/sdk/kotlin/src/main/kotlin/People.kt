@@ -1,5 +1,6 @@
 package parley.chat
 
+import kotlinx.coroutines.delay
 import parley.chat.model.Message
 import parley.chat.model.Profile
 import parley.chat.model.ServerFrame
@@ -10,31 +11,57 @@ private val userName = Regex("[a-z0-9._-]+")
 internal val Profile.shownName get() = displayName.ifEmpty { name }
 
 /** Keeps profiles, and renews each once on a connection on which it is shown. */
-internal class People(session: Session, private val rows: Rows) : Live(session) {
+internal class People(session: Session, private val rows: Rows, private val media: MediaCache) : Live(session) {
     private val profiles = HashMap(rows.load(CACHED_PROFILE, Profile.serializer()))
     private val shown = HashSet<String>() // On this connection.
     private val wanted = LinkedHashMap<String, Place>() // With a place that names each user.
+    private val expected = HashSet<String>() // New senders, whose profiles the node is about to push.
+    private val pushed = LinkedHashMap<String, Profile>() // They are stored only when they are shown.
 
     override val isStale get() = wanted.isNotEmpty()
 
     /** Returns the known profiles of the users whom [records] of a conversation name, and of these [members]. */
     fun show(id: String, records: List<Message>, members: List<String>): Map<String, Profile> =
-        placesOf(id, records, members).also(::want).keys.mapNotNull(profiles::get).associateBy { it.name }
+        placesOf(id, records, members).also(::want).keys.mapNotNull(profiles::get)
+            .associate { it.name to it.copy(avatarUrl = it.avatarUrl?.let(session.links::sign)) }
 
-    fun doubt(id: String, records: List<Message>, members: List<String>) =
-        want(placesOf(id, records, members).filterKeys { it in profiles })
+    fun avatarOf(userId: String) = profiles.values.find { it.userId == userId }?.avatarUrl
+
+    /** Takes all others out of the store, because the device would not learn of their erasure. */
+    fun keepOnly(names: Set<String>) {
+        for (profile in profiles.values.filter { it.name !in names }) {
+            forget(profile.name)
+            if (shown.remove(profile.name) && wanted.remove(profile.name) == null) takePushed(profile)
+        }
+    }
+
+    fun forgetClosed(userIds: List<String>) {
+        pushed.values.removeAll { it.userId in userIds }
+        profiles.values.filter { it.userId in userIds }.forEach { forget(it.name) }
+    }
+
+    fun doubt(id: String, records: List<Message>, members: List<String>) {
+        val places = placesOf(id, records, members)
+        pushed -= places.keys
+        want(places.filterKeys { it in profiles })
+    }
 
     fun clear() {
         profiles.clear()
-        shown.clear()
+        forgetConnection()
     }
 
     override fun receive(frame: ServerFrame) {
-        if (frame.session != null) shown.clear()
+        if (frame.session != null || frame.presenceForgotten != null) forgetConnection()
+        frame.message?.sender?.takeIf { session.compact == true && it !in shown && it !in pushed }?.let(expected::add)
+        frame.people?.takeIf { frame.id == null }?.people?.forEach(::takePushed)
+        frame.watched?.people?.forEach(::takePushed)
         frame.profile?.takeIf { it.name in profiles }?.let(::put)
     }
 
     override suspend fun refresh() {
+        if (expected.removeAll(wanted.keys)) delay(PROFILE_PATIENCE)
+        if (wanted.isEmpty()) return prune()
         val hasBatches = "apps" in session.features
         val names = wanted.keys.take(if (hasBatches) PROFILES_PER_REQUEST else 1)
         val found = if (hasBatches) {
@@ -48,7 +75,22 @@ internal class People(session: Session, private val rows: Rows) : Live(session) 
             if (hasBatches) take(readPage(place).orEmpty())
             if (wanted.remove(name) != null) forget(name)
         }
-        (profiles.keys - shown).take(maxOf(0, profiles.size - MAX_CACHED_PROFILES)).forEach(::forget)
+        prune()
+    }
+
+    private fun prune() = (profiles.keys - shown).take(maxOf(0, profiles.size - MAX_CACHED_PROFILES)).forEach(::forget)
+
+    private fun forgetConnection() {
+        shown.clear()
+        expected.clear()
+        pushed.clear()
+    }
+
+    private fun takePushed(profile: Profile) {
+        expected -= profile.name
+        wanted -= profile.name
+        if (profile.name in shown) put(profile) else pushed[profile.name] = profile
+        if (pushed.size > MAX_CACHED_PROFILES) pushed -= pushed.keys.first()
     }
 
     /** A confined user gets most profiles only with a page that names them. */
@@ -65,6 +107,7 @@ internal class People(session: Session, private val rows: Rows) : Live(session) 
 
     private fun want(places: Map<String, Place>) {
         wanted += places.filterKeys { shown.add(it) && userName.matches(it) }.ifEmpty { return }
+        take(places.keys.mapNotNull(pushed::remove))
         session.changed.fire()
     }
 
@@ -72,11 +115,12 @@ internal class People(session: Session, private val rows: Rows) : Live(session) 
 
     private fun put(profile: Profile) {
         profiles[profile.name] = profile
+        media.noteChange(profile.userId)
         rows.put(CACHED_PROFILE + profile.name, Profile.serializer(), profile)
     }
 
     private fun forget(name: String) {
-        profiles -= name
+        profiles.remove(name)?.let { media.noteChange(it.userId) }
         rows.delete(CACHED_PROFILE + name)
     }
 }

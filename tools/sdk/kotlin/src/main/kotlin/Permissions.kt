@@ -11,7 +11,8 @@ private val format = ListSerializer(String.serializer())
 internal fun mayChangeMembers(frame: ServerFrame, id: String?): Boolean {
     val isPushed = frame.can?.let { it.conversation == null || it.conversation == id } == true
     val changed = (frame.message as? EventMessage)?.takeIf { it.target == null }?.conversation ?: frame.change?.room
-        ?: frame.conversation?.takeIf { it.next != null }?.conversation
+        ?: frame.conversation?.takeIf { it.next != null }?.conversation ?: frame.watching?.conversation
+        ?: frame.watchEnded?.conversation
     return frame.session != null || frame.conversations?.tooOld == true || isPushed || (id != null && id == changed)
 }
 

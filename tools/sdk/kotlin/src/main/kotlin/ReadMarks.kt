@@ -35,7 +35,7 @@ internal class ReadMarks(session: Session, private val rows: Rows) : Live(sessio
         waiting -= id // Its next turn is the last.
         waiting[id] = seq
         try {
-            session.request("read", mapOf("conversation" to id, "seq" to seq))
+            session.request("read", mapOf("conversation" to id, "seq" to seq, "compact" to session.compact))
         } catch (e: RefusedException) {
             if (e.isRetryable) throw e else outcomes.remove(id)?.completeExceptionally(e)
         }

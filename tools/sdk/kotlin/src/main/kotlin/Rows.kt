@@ -23,10 +23,14 @@ internal const val CACHED_IS_EXACT = "cache/exact"
 internal const val CACHED_ROW = "cache/row/"
 internal const val CACHED_EXTENT = "cache/extent/"
 internal const val CACHED_MESSAGE = "cache/message/"
+internal const val CACHED_REPLY = "cache/reply/"
+internal const val CACHED_NAMES = "cache/names/"
 internal const val CACHED_PIN = "cache/pin/"
 internal const val CACHED_PROFILE = "cache/profile/"
 internal const val CACHED_CAN = "cache/can/"
 internal const val CACHED_MEMBERS = "cache/members/"
+
+private val recordPrefixes = listOf(CACHED_MESSAGE, CACHED_REPLY, CACHED_PIN)
 
 /** Collects changes of a store, and writes them in the order of the commits. A failed write is the last. */
 internal class Rows(private val store: Store, loaded: Map<String, String>, private val tasks: Tasks) {
@@ -66,7 +70,7 @@ internal class Rows(private val store: Store, loaded: Map<String, String>, priva
     private fun below(prefix: String) = rows.subMap(prefix, prefix + Char.MAX_VALUE)
 
     private fun sizeOf(key: String, text: String?) =
-        if (text != null && (key.startsWith(CACHED_MESSAGE) || key.startsWith(CACHED_PIN))) text.length.toLong() else 0
+        if (text != null && recordPrefixes.any(key::startsWith)) text.length.toLong() else 0
 
     private fun <T> decode(place: String, format: KSerializer<T>, text: String): T = try {
         parleyJson.decodeFromString(format, text)

@@ -19,11 +19,20 @@ internal class Screens(
     private val cache: Cache,
     marks: ReadMarks,
 ) {
-    private val shownList = ShownList(cache, marks.waiting, session.me.user)
+    private val shownList = ShownList(session, cache, marks.waiting)
     var isCaching = false
         private set
     val conversations: Flow<List<Conversation>> = follow { show { listed(emptyMap()) } }
     val list: Flow<List<ListRow>> = follow { show { listed(cache.pending())?.map(shownList::named) } }
+
+    fun liveList(filter: ListFilter): LiveList {
+        startCache()
+        return LiveList(session, tasks) {
+            listed(cache.pending(), filter)?.let {
+                ListState(it.map(shownList::named), totalsOf(it, session.latestTime()), isLoaded = true)
+            }
+        }
+    }
 
     fun view(id: String, last: Int): Flow<List<Message>> = follow {
         val conversation = cache.of(id)
@@ -32,7 +41,7 @@ internal class Screens(
         cache.watch(conversation, pager, null) {
             show {
                 pager.fill()
-                val shown = pager.timeline.shown().takeLast(last)
+                val shown = pager.timeline.shown().takeLast(last).map { it.mapLinks(session.links::sign) }
                 val isReady = if (session.isUnreachable) {
                     shown.isNotEmpty()
                 } else {
@@ -59,7 +68,8 @@ internal class Screens(
     fun startCache() = tasks.spawn {
         if (isCaching) return@spawn
         isCaching = true
-        for (part in listOf(cache.list, cache, cache.people)) launch(start = UNDISPATCHED) { part.follow() }
+        val parts = listOf(cache.list, cache, cache.people, cache.watchedRooms)
+        for (part in parts) launch(start = UNDISPATCHED) { part.follow() }
         launch { cache.keepSaving() }
         cache.keepExpiring()
     }
@@ -71,8 +81,8 @@ internal class Screens(
         yield()
     }
 
-    private fun listed(pending: Map<String, List<Entry>>) =
-        if (cache.list.isKnown || session.isUnreachable) shownList.items(pending) else null
+    private fun listed(pending: Map<String, List<Entry>>, filter: ListFilter = ListFilter()) =
+        if (cache.list.isKnown || session.isUnreachable) shownList.items(pending, filter) else null
 
     /** The flow completes when the chat ends. */
     private fun <T> follow(run: suspend SendChannel<T>.() -> Unit): Flow<T> = channelFlow {

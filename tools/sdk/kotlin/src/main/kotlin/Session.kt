@@ -54,6 +54,7 @@ internal class Session(
     var online: Connection? = null
     var address = url // The node of the last attempt.
     var onLoggedOut: () -> Unit = {}
+    val links = LinkSigner(user, ::latestTime)
 
     /** Fires after each frame, and whenever else something that is shown or must be asked may have changed. */
     val changed = Signal()
@@ -68,6 +69,7 @@ internal class Session(
     private var nodes = emptyList<String>()
     private var untried = ArrayDeque<String>()
     private var failures = 0
+    private var notBefore = Long.MIN_VALUE
     private var skipsBackoff = false
     private var expectsLateLogin = true
     private var isStillLoggedIn = false // The last refusal was due to another device's logout.
@@ -77,6 +79,9 @@ internal class Session(
     private var steadyOffset = (System.currentTimeMillis() - steadyTime()) * 1000 + me.clockOffset
 
     val isExact get() = "exact_list" in features
+
+    /** The value of a request's field `compact`, which an older node refuses. */
+    val compact get() = true.takeIf { "compact" in features }
     val maxBacklog get() = if (isExact) options.maxBacklog else 0
 
     init {
@@ -87,8 +92,9 @@ internal class Session(
     fun now(): Long = steadyTime() * 1000 + steadyOffset
 
     /** Also asks the wall clock, because the steady one stops while the machine sleeps. */
-    fun hasPassed(time: Long?): Boolean =
-        time != null && time <= maxOf(now(), System.currentTimeMillis() * 1000 + me.clockOffset)
+    fun latestTime(): Long = maxOf(now(), System.currentTimeMillis() * 1000 + me.clockOffset)
+
+    fun hasPassed(time: Long?): Boolean = time != null && time <= latestTime()
 
     /** Tells whether the device skips so many missed records of a conversation. */
     fun skips(records: Long) = maxBacklog in 1..<records
@@ -135,11 +141,21 @@ internal class Session(
         tellPresence()
     }
 
+    /** Waits before the next attempt, for minutes in the background, and at most until [wake]. */
+    suspend fun backOff(failures: Int, retryAfterMs: Long = 0) = woken.await(retryAfterMs + backoff(failures, isAway))
+
     /** Ends a pause, or tests the connection. */
     fun wake() {
         failures = 0
         woken.fire()
         connection?.doubt()
+    }
+
+    /** The outbox has a new entry. In the background that ends the back-off, unless the node has set a delay. */
+    fun hurry() {
+        if (!isAway || steadyTime() < notBefore) return
+        failures = 0
+        woken.fire()
     }
 
     suspend fun keepOnline(): Nothing {
@@ -158,7 +174,8 @@ internal class Session(
                     throw ClosedException(e.code, e.text, e)
                 }
                 state.value = State(Phase.OFFLINE, e)
-                if (!skipsBackoff) woken.await(e.retryAfterMs + backoff(failures++))
+                notBefore = steadyTime() + e.retryAfterMs
+                if (!skipsBackoff) backOff(failures++, e.retryAfterMs)
                 skipsBackoff = false
             }
         }
@@ -190,6 +207,8 @@ internal class Session(
             "label" to options.label,
             given.field to given.secret,
             "row_updates" to true.takeIf { isExact },
+            "compact" to compact,
+            "profiles" to compact,
             "max_backlog" to maxBacklog.takeIf { it > 0 },
         )
         to.request("login", fields + if (given is Token) "resume" to resume() else "device" to me.word)
@@ -197,7 +216,7 @@ internal class Session(
     }
 
     /** The next login repeats it, so it may fail. */
-    private suspend fun tellPresence() =
+    suspend fun tellPresence() =
         orNull { online?.request("set_presence", mapOf("state" to if (isAway) "away" else "active")) }
 
     private fun receive(frame: ServerFrame) {
@@ -210,6 +229,7 @@ internal class Session(
             refusalOf(frame)?.let { throw it }
         }
         frame.session?.takeIf { online == null }?.let { accept(it.device, it.token, it.time, it.deviceCreated) }
+        links.receive(frame)
         listeners.toList().forEach { it(frame) }
         changed.fire()
         if (isReset(frame)) {
@@ -283,6 +303,6 @@ internal class Session(
             wasNewTokenRefused = true
             return true
         }
-        return error.isRetryable || error.code == "token_expired" && given is Token
+        return error.isRetryable || (error.code == "token_expired" && given is Token)
     }
 }

@@ -6,7 +6,10 @@ import java.io.IOException
 
 /** Keeps token, cursors, outbox and cache of one device. Its methods may block, and are called one at a time. */
 interface Store : Closeable {
-    /** The folder for the outbox's copies of files. Without one they lie in the system's temporary folder. */
+    /**
+     * The folder for the media cache and the outbox's copies of files. Without one no media are cached, and the copies
+     * lie in the system's temporary folder.
+     */
     val uploadFolder: File? get() = null
 
     /** Returns all rows. Throws if the store is damaged, or if another chat uses it. */

@@ -4,6 +4,8 @@ import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.MutableStateFlow
+import kotlinx.coroutines.flow.StateFlow
+import kotlinx.coroutines.flow.asStateFlow
 import kotlinx.coroutines.flow.distinctUntilChanged
 import kotlinx.coroutines.flow.transformWhile
 import kotlinx.coroutines.flow.update
@@ -36,9 +38,13 @@ class Window internal constructor(
     private val permissions = Permissions(session, cache.rows, id)
     private val members = Members(session, cache.rows, id)
     private val shown = MutableStateFlow(Shown())
+    private val current = MutableStateFlow(WindowState(isAtStart = false, isLoading = true))
     private val job = tasks.launch { follow(at) }.apply {
         invokeOnCompletion { shown.update { it.copy(isOpen = false) } }
     }
+
+    /** It is empty and loading until the window has read the cache, and keeps its last value when the window ends. */
+    val state: StateFlow<WindowState> = current.asStateFlow()
 
     /** Begins with the present state, and completes when the window or its chat ends. */
     val states: Flow<WindowState> = shown.transformWhile { (state, isOpen) ->
@@ -85,10 +91,10 @@ class Window internal constructor(
     private fun publish(): WindowState {
         pager.fill()
         val live = conversation.live.filter { thread == null && pager.isAtEnd && !session.hasPassed(it.expiry) }
-        val stored = (pager.timeline.shown() + live).sortedBy { it.time }
+        val stored = (pager.timeline.shown() + live).sortedBy { it.time }.map { it.mapLinks(session.links::sign) }
         val rows =
             rowsOf(stored.map(conversation.own::rowOf), conversation.own.pending(), session.me.user, ::isAppended)
-        val pins = conversation.pins.records.values.toList()
+        val pins = conversation.pins.records.values.map { it.mapLinks(session.links::sign) }
         val typing = members.typing()
         val people = cache.people.show(id, rows.map { it.message } + pins, typing)
         val state = WindowState(
@@ -97,8 +103,9 @@ class Window internal constructor(
                 it.copy(name = people[x.sender]?.shownName, receipt = members.receiptOf(x), reacted = x.reacted)
             },
             pager.timeline.isAtStart, pager.isAtEnd, pager.isLoading && !session.isUnreachable,
-            pins, typing, people, permissions.can, id in sealed,
+            pins, typing, people, cache.watchedRooms.permissionsOf(id) ?: permissions.can, id in sealed,
         )
+        current.value = state
         shown.update { it.copy(state = state) }
         return state
     }

@@ -19,6 +19,7 @@ import kotlinx.coroutines.plus
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
 import kotlinx.serialization.json.Json
+import kotlinx.serialization.json.JsonArray
 import kotlinx.serialization.json.JsonElement
 import kotlinx.serialization.json.JsonObject
 import kotlinx.serialization.json.JsonPrimitive
@@ -28,11 +29,15 @@ import kotlinx.serialization.json.encodeToJsonElement
 import kotlinx.serialization.json.jsonObject
 import kotlinx.serialization.json.jsonPrimitive
 import kotlinx.serialization.json.longOrNull
+import okio.ByteString.Companion.toByteString
 import parley.chat.model.ContentMessage
+import parley.chat.model.Message
 import parley.chat.model.SendMessageBody
 import parley.chat.model.Sent
+import parley.chat.model.Watching
 import java.io.File
 import java.net.URI
+import java.util.concurrent.ConcurrentHashMap
 
 // Lets the conformance suite drive the library (tests/clients/README.md).
 
@@ -57,31 +62,58 @@ private fun JsonObject.number(name: String) = this[name]?.jsonPrimitive?.longOrN
 private inline fun <reified T> extended(value: T, vararg fields: Pair<String, Any?>) =
     jsonOf(parleyJson.encodeToJsonElement(value).jsonObject + fields)
 
-private fun WindowRow.asJson() = extended(
+private val Message.files get() = (this as? ContentMessage)?.run { attachments ?: listOfNotNull(file) }.orEmpty()
+
+private fun WindowRow.asJson(state: WindowState) = extended(
     message,
     "key" to key,
     "name" to name,
-    "file" to (message as? ContentMessage)?.run { file ?: attachments?.firstOrNull() }?.name,
+    "file" to message.files.firstOrNull()?.name,
+    "links" to message.files.flatMap { listOfNotNull(it.url, it.thumbnail?.url) },
+    "avatar" to state.people[message.sender]?.avatarUrl,
     "receipt" to receipt?.name?.lowercase(),
     "reacted" to reacted,
     "refused" to unsent?.refusal?.code,
 )
 
-private fun WindowState.asJson() = mapOf(
-    "messages" to rows.map { it.asJson() },
+private fun WindowState.asJson(watching: Watching?) = mapOf(
+    "messages" to rows.map { it.asJson(this) },
     "at_end" to isAtEnd,
     "pins" to pins.map { (it as? ContentMessage)?.text },
     "typing" to typing,
     "can" to can,
     "sealed" to isSealed,
+    "watching" to watching?.let { mapOf("member" to it.member) },
 ).let(::jsonOf)
 
-private fun List<ListRow>.asJson() = named("conversations", map { extended(it.conversation, "title" to it.title) })
+internal fun ListTotals.asJson() = mapOf(
+    "total" to total,
+    "unread" to unread,
+    "muted_unread" to mutedUnread,
+    "mentions" to mentions,
+    "thread_mentions" to threadMentions,
+).let(::jsonOf)
+
+private fun ListState.asJson() = mapOf(
+    "conversations" to conversations.map { extended(it.conversation, "title" to it.title, "picture" to it.pictureUrl) },
+    "totals" to totals.asJson(),
+).let(::jsonOf)
+
+internal fun JsonObject.texts(name: String) = (this[name] as? JsonArray).orEmpty().map { it.jsonPrimitive.content }
+
+internal fun filterOf(x: JsonObject) = ListFilter(
+    tags = x.texts("tags") + listOfNotNull(x["tag"]?.jsonPrimitive?.content),
+    title = x["title"]?.jsonPrimitive?.content.orEmpty(),
+    unread = "${x["unread"]}" == "true",
+    hidden = x["which"]?.jsonPrimitive?.content == "hidden",
+)
 
 private class Adapter(val chat: Chat, val scope: CoroutineScope) {
     private val isStalled = MutableStateFlow(false)
     private val lives = HashMap<String, MutableStateFlow<JsonElement?>>()
     private val windows = HashMap<Pair<String, Long?>, Window>()
+    private val lists = HashMap<ListFilter, LiveList>()
+    private val watches = ConcurrentHashMap<String, RoomWatch>()
     private var pieces = Channel<String>()
 
     init {
@@ -105,8 +137,24 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
 
     private fun windowOf(to: String, x: JsonObject) = windows.getOrPut(chat.idOf(to) to x.number("thread")) {
         chat.window(to, x.number("size")?.toInt() ?: 20, x.number("thread"), x.number("at")).apply {
-            scope.launch(Dispatchers.Unconfined) { states.collect { write(named("window", it.asJson())) } }
+            scope.launch(Dispatchers.Unconfined) { states.collect { write(named("window", it.asJson(watching(to)))) } }
         }
+    }
+
+    private fun watching(to: String) = watches[to]?.state?.value?.watching
+
+    private suspend fun listed(filter: ListFilter) =
+        lists.getOrPut(filter) { chat.liveList(filter) }.state.first { it.isLoaded }
+
+    private suspend fun media(to: String, x: JsonObject): ByteArray? {
+        val seq = x.number("seq") ?: return chat.media(
+            listed(ListFilter()).conversations.find { it.conversation.conversation == chat.idOf(to) }?.pictureUrl,
+        )
+        val state = windowOf(to, x).states.first()
+        val message = state.rows.find { it.message.seq == seq }?.message ?: return null
+        if ("${x["avatar"]}" == "true") return state.people[message.sender]?.let { chat.media(it) }
+        val file = message.files.getOrNull(x.number("index")?.toInt() ?: 0) ?: return null
+        return chat.media(file, thumbnail = "${x["thumbnail"]}" == "true")
     }
 
     private fun refusedIn(to: String) =
@@ -139,7 +187,7 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
             "outbox" -> return named("waiting", chat.unsent.value.count { it.refusal == null })
             "close_window" -> windows.remove(chat.idOf(to) to x.number("thread"))?.close()
             "read" -> chat.markRead(to, seq).also { onQueued() }.await()
-            "window" -> return windowOf(to, x).states.first().asJson()
+            "window" -> return windowOf(to, x).states.first().asJson(watching(to))
             "move" -> when (x.text("where")) {
                 "older" -> windowOf(to, x).older()
                 "newer" -> windowOf(to, x).newer()
@@ -162,7 +210,21 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
             "refused" -> return named("messages", refusedIn(to).map { it.asRefused() })
             "discard" -> refusedIn(to).forEach { chat.discard(it.key) }
             "view" -> return present(key, chat.view(to).map { named("messages", it) })
-            "list" -> return present(key, chat.list.map { it.asJson() })
+            "list" -> return listed(filterOf(x["filter"]?.jsonObject ?: empty)).asJson()
+            "media" -> return jsonOf(mapOf("base64" to media(to, x)?.toByteString()?.base64()))
+            "presence" -> {
+                chat.watch(x.texts("names"))
+                return named("states", x.texts("names").associateWith { chat.presence.value[it]?.state ?: "offline" })
+            }
+            "watch" -> {
+                val state = watches.getOrPut(to) { chat.watchRoom(to) }.state.first { it != WatchState() }
+                state.error?.let { throw it.also { watches.remove(to)?.close() } }
+            }
+            "unwatch" -> watches.remove(to)?.close()
+            "find_members" -> {
+                val people = chat.findMembers(to, x.text("prefix")).people.orEmpty()
+                return named("names", people.map { it.displayName }.sorted())
+            }
             "can" -> return present(key, chat.can(to.ifEmpty { null }).map { named("can", it) })
             "growing" -> return present(key, chat.growing(to).map { all -> named("texts", all.map { it.text }) })
             "grow" -> {
@@ -170,7 +232,7 @@ private class Adapter(val chat: Chat, val scope: CoroutineScope) {
                 return parleyJson.encodeToJsonElement(chat.grow(to, pieces.receiveAsFlow()))
             }
             "piece" -> if ("text" in x) pieces.send(x.text("text")) else pieces.close()
-            "background" -> chat.setAway(x.text("on").toBoolean())
+            "background" -> chat.setBackground(x.text("on").toBoolean())
             "stall" -> isStalled.value = x.text("on").toBoolean()
         }
         return empty
@@ -193,7 +255,7 @@ private suspend fun answer(id: JsonElement, command: suspend (onQueued: () -> Un
 
 fun main(): Unit = runBlocking {
     val features = """["store", "views", "grow", "growing", "background", "stall", "surrogates", "can",
-        "cache", "outbox", "windows", "life"]"""
+        "cache", "outbox", "windows", "life", "media", "filters", "presence", "watch"]"""
     write(Json.parseToJsonElement("""{"adapter": {"name": "Kotlin", "features": $features}}""").jsonObject)
     val input = System.`in`.bufferedReader()
     var adapter: Adapter? = null
@@ -206,6 +268,7 @@ fun main(): Unit = runBlocking {
         when (name) {
             "open" -> answer(id) {
                 val options = ChatOptions().apply { maxBacklog = x.number("max_backlog")?.toInt() ?: 0 }
+                x.number("media_cache_bytes")?.let { options.mediaCacheBytes = it }
                 val chat = Chat.connect(x.text("url"), x.text("user"), FileStore(File(x.text("store"))), options) {
                     if ("tokens" in x) Token(URI("${x.text("tokens")}/$it").toURL().readText()) else Jwt(x.text("jwt"))
                 }

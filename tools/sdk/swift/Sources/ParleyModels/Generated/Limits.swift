@@ -61,6 +61,8 @@ package enum Limits {
 
     /// A view or a list that stays behind asks the node no more often.
     package static let refreshPause = 200
+    /// A new sender's profile is asked for if the node has not pushed it in this time.
+    package static let profilePatience = 250
     /// A node passes `typing` on every 2 s at most.
     package static let typingLasts = 6000
     package static let typingPause = 2000
@@ -100,8 +102,11 @@ package enum Limits {
     /// These requests take a page's worth of credit for their answers.
     package static let pagedRequests: Set<String> = [
         "accounts",
+        "app_words",
         "ask_presence",
+        "audit_records",
         "blocks",
+        "browse_rooms",
         "cases",
         "chats",
         "contacts",

@@ -491,6 +491,18 @@ public struct ScheduledState: OpenEnum {
     public static var cancelled: Self { Self(rawValue: "cancelled") }
 }
 
+/// `hidden` are the events `members_changed`, and `members` all events about members. Later releases may add
+/// values.
+public struct SkippedEvents: OpenEnum {
+    public let rawValue: String
+    public init(rawValue: String) { self.rawValue = rawValue }
+
+    public static var nothing: Self { Self(rawValue: "none") }
+    public static var hidden: Self { Self(rawValue: "hidden") }
+    public static var members: Self { Self(rawValue: "members") }
+    public static var events: Self { Self(rawValue: "events") }
+}
+
 /// The reason why a message is gone. Later releases may add values.
 public struct TombstoneWhy: OpenEnum {
     public let rawValue: String
@@ -509,6 +521,16 @@ public struct PresenceVisibility: OpenEnum {
     public static var contacts: Self { Self(rawValue: "contacts") }
     public static var everyone: Self { Self(rawValue: "everyone") }
     public static var nobody: Self { Self(rawValue: "nobody") }
+}
+
+/// Rooms with their data, the most recently active first.
+public struct ActiveRooms: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var rooms: [Room] { field("rooms") }
+    /// The `page` of the next request. A page that has it may be short or empty.
+    public var next: String? { field("next") }
 }
 
 /// Named data that a backend or the node has added to a message.
@@ -764,6 +786,10 @@ public struct Conversation: JSONRecord {
     public var keptFrom: Int? { field("kept_from") }
     /// The node skips the records before `next` because of `max_backlog`. Only a push has this field.
     public var skipped: Bool? { field("skipped") }
+    /// The time of the last message of the timeline, or of the user's joining if that was later.
+    public var sortTime: Int? { field("sort_time") }
+    /// The unread thread-only replies that mention the user, up to 64.
+    public var threadMentions: Int? { field("thread_mentions") }
     /// The address at which the node serves the picture.
     public var pictureUrl: String? { field("picture_url") }
 }
@@ -800,6 +826,8 @@ public struct ConversationsPage: JSONRecord {
     /// A part of the cluster is unavailable. The rows of its conversations may be out of date and lack their last
     /// message, so the order, the filters and the totals may be wrong, too.
     public var partial: Bool? { field("partial") }
+    /// The sum of `thread_mentions` over all pages.
+    public var threadMentions: Int? { field("thread_mentions") }
     /// The `page` of the next request. It is left out on the last page.
     public var next: String? { field("next") }
 }
@@ -1194,6 +1222,19 @@ public struct LinkList: JSONRecord {
     public var links: [RoomLink] { field("links") }
 }
 
+/// Remove the messages of this user from the screen of a live room.
+public struct LiveCleared: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    public var userId: String { field("user_id") }
+    /// Only messages from this time on.
+    public var since: Int { field("since") }
+    /// Only messages up to this time.
+    public var until: Int { field("until") }
+}
+
 /// A place on Earth.
 public struct Location: JSONRecord {
     public var json: JSON
@@ -1256,6 +1297,20 @@ public struct Member: JSONRecord {
     public var appRole: String? { field("app_role") }
     /// The member does not belong to the room's tenant.
     public var outsider: Bool? { field("outsider") }
+}
+
+/// Members of a watched room have come, gone, or got another role.
+public struct MemberChanges: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    /// The new and the changed members, without their cursors and mutes.
+    public var members: [Member] { field("members") }
+    /// The ids of the users who are no longer members.
+    public var left: [String] { field("left") }
+    /// The number of members.
+    public var total: Int { field("total") }
 }
 
 /// One page of the members of a room, and the room's settings.
@@ -1404,6 +1459,8 @@ public struct PeoplePage: JSONRecord {
     public var people: [Profile] { field("people") }
     /// A search in a directory may have further hits. More letters or words find them.
     public var incomplete: Bool? { field("incomplete") }
+    /// In a push: the users whose accounts were closed. The client forgets their profiles.
+    public var closed: [String]? { field("closed") }
 }
 
 /// A part of a growing message.
@@ -1549,6 +1606,9 @@ public struct Profile: JSONRecord {
     public var data: [String: JSON]? { field("data") }
     /// The rights that the user has. Only one's own profile shows them.
     public var can: [String]? { field("can") }
+    /// A backend has set the avatar. Without this, a client should load its URL only with the app's consent,
+    /// because the host sees each reader.
+    public var avatarTrusted: Bool? { field("avatar_trusted") }
     /// The address at which the node serves the picture that the user has uploaded.
     public var avatarUrl: String? { field("avatar_url") }
 }
@@ -1715,6 +1775,20 @@ public struct Reactor: JSONRecord {
     public var chosen: [Int]? { field("chosen") }
 }
 
+/// The part of a row of the list that changes when the user reads. A field that is left out is 0.
+public struct ReadCounts: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    /// The counts are those of the row with this `head`.
+    public var head: Int { field("head") }
+    public var read: Int { field("read") }
+    public var unread: Int? { field("unread") }
+    public var mentions: Int? { field("mentions") }
+    public var unreadFrom: Int? { field("unread_from") }
+}
+
 /// The members who have received and read a message, apart from its sender.
 public struct ReadersPage: JSONRecord {
     public var json: JSON
@@ -1767,6 +1841,15 @@ public struct ReportList: JSONRecord {
 
     /// The reports, oldest first.
     public var reports: [Report] { field("reports") }
+}
+
+/// The user's name or the room's id that an app's id or key stands for.
+public struct Resolved: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var name: String? { field("name") }
+    public var room: String? { field("room") }
 }
 
 /// The limits on how long messages are kept. A message that is beyond either limit is deleted.
@@ -1925,6 +2008,14 @@ public struct Room: JSONRecord {
     /// The features that the room's size limits now: push, notices, rings, readers, typing or receipts. Only
     /// `get_room` has this field.
     public var limited: [String]? { field("limited") }
+    /// The number of members. Only `get_room` and `browse_rooms` give it.
+    public var members: Int? { field("members") }
+    /// Non-members may watch the room. Only `get_room` and `browse_rooms` give it.
+    public var watchable: Bool? { field("watchable") }
+    /// The approximate number of connections that watch the room. Only `get_room` gives it.
+    public var viewers: Int? { field("viewers") }
+    /// The time by which `query_rooms` orders the room: that of its last message.
+    public var sortTime: Int? { field("sort_time") }
     /// The address at which the node serves the picture.
     public var pictureUrl: String? { field("picture_url") }
 }
@@ -2244,7 +2335,9 @@ public struct ServerFrame: JSONRecord {
     public var grown: Grown? { field("grown") }
     /// A part of a growing message. The node also pushes it while a message grows, and it is not acknowledged.
     public var piece: Piece? { field("piece") }
+    public var resolved: Resolved? { field("resolved") }
     public var room: Room? { field("room") }
+    /// The node also pushes this to a device that has logged in with `profiles`.
     public var people: PeoplePage? { field("people") }
     public var keyLog: KeyLog? { field("key_log") }
     public var reactions: ReactionsPage? { field("reactions") }
@@ -2263,6 +2356,18 @@ public struct ServerFrame: JSONRecord {
     public var scheduledPage: ScheduledPage? { field("scheduled_page") }
     public var foundAll: FoundAll? { field("found_all") }
     public var unreadThreads: UnreadThreadsPage? { field("unread_threads") }
+    public var activeRooms: ActiveRooms? { field("active_rooms") }
+    /// The node also pushes this to a device that has logged in with `compact`.
+    public var counts: ReadCounts? { field("counts") }
+    /// The node also pushes this after it has checked a watch again. Changes of the members may have been missed
+    /// then.
+    public var watching: Watching? { field("watching") }
+    public var watched: Watched? { field("watched") }
+    public var watchGap: WatchGap? { field("watch_gap") }
+    public var watchEnded: WatchEnded? { field("watch_ended") }
+    public var viewers: Viewers? { field("viewers") }
+    public var memberChanges: MemberChanges? { field("member_changes") }
+    public var liveCleared: LiveCleared? { field("live_cleared") }
 }
 
 /// The device is now logged in.
@@ -2508,6 +2613,67 @@ public struct VersionsPage: JSONRecord {
     /// The message as it was sent, followed by its edits, oldest first. In Cap'n Proto each is a framed
     /// ServerFrame.
     public var messages: [Message] { field("messages") }
+}
+
+/// The approximate number of connections that watch a room has changed.
+public struct Viewers: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    public var count: Int { field("count") }
+}
+
+/// The user may no longer watch the room.
+public struct WatchEnded: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    /// The error with which the node would refuse a new `watch`.
+    public var error: Refusal { field("error") }
+}
+
+/// A watcher has missed these records, which may include edits and recalls of earlier messages.
+public struct WatchGap: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    public var from: Int { field("from") }
+    public var to: Int { field("to") }
+}
+
+/// New records of a room that a non-member watches. Do not acknowledge them.
+public struct Watched: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    /// Oldest first. Events about members are left out, so seqs may be skipped.
+    public var messages: [Message] { field("messages") }
+    /// The profiles of their senders.
+    public var people: [Profile]? { field("people") }
+}
+
+/// The state of a watch.
+public struct Watching: JSONRecord {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+
+    public var conversation: String { field("conversation") }
+    /// The records after this seq come as `watched`.
+    public var head: Int { field("head") }
+    /// The lowest seq that a non-member may read from the history while the watch lasts.
+    public var first: Int { field("first") }
+    /// The user is a member, so the records come as ordinary messages and not as `watched`.
+    public var member: Bool { field("member") }
+    /// The approximate number of connections that watch the room.
+    public var viewers: Int { field("viewers") }
+    /// The number of members.
+    public var members: Int { field("members") }
+    /// The permissions that the user has in the room.
+    public var can: [String] { field("can") }
 }
 
 /// The node's limits and features.

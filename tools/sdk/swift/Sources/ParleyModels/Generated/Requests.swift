@@ -53,6 +53,32 @@ public struct AskPresenceRequest: ChatRequest {
     public var wish: PresenceWish? { get { field("wish") } set { json["wish"] = newValue.json } }
 }
 
+/// Lists the open rooms of a directory, with member counts.
+public struct BrowseRoomsRequest: ChatRequest {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+    public static var requestName: String { "browse_rooms" }
+    public static func answer(in frame: ServerFrame) -> ActiveRooms { frame.field("active_rooms") }
+
+    public init(
+        directory: String? = nil,
+        page: String? = nil,
+        limit: Int? = nil
+    ) {
+        json = [:]
+        self.directory = directory
+        self.page = page
+        self.limit = limit
+    }
+
+    /// Only services name a directory; users browse the one in which they are listed.
+    public var directory: String? { get { field("directory") } set { json["directory"] = newValue.json } }
+    /// The `next` of the previous answer. Leave it out to get the first page.
+    public var page: String? { get { field("page") } set { json["page"] = newValue.json } }
+    /// The greatest number of rooms on the page, up to 256. The default is 50.
+    public var limit: Int? { get { field("limit") } set { json["limit"] = newValue.json } }
+}
+
 /// Sends, withdraws or answers a contact request, removes a contact, blocks or unblocks a user, or sets a
 /// remark.
 public struct ChangeContactRequest: ChatRequest {
@@ -211,7 +237,8 @@ public struct ChangeRoomRequest: ChatRequest {
         sealable: Bool? = nil,
         membersMentionAll: Bool? = nil,
         type: String? = nil,
-        picture: String? = nil
+        picture: String? = nil,
+        ifChanged: Bool? = nil
     ) {
         json = [:]
         self.room = room
@@ -235,6 +262,7 @@ public struct ChangeRoomRequest: ChatRequest {
         self.membersMentionAll = membersMentionAll
         self.type = type
         self.picture = picture
+        self.ifChanged = ifChanged
     }
 
     public var room: String { get { field("room") } set { json["room"] = newValue.json } }
@@ -280,6 +308,8 @@ public struct ChangeRoomRequest: ChatRequest {
     public var type: String? { get { field("type") } set { json["type"] = newValue.json } }
     /// A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture.
     public var picture: String? { get { field("picture") } set { json["picture"] = newValue.json } }
+    /// Stores no event if the setting has this value already. A picture always counts as changed.
+    public var ifChanged: Bool? { get { field("if_changed") } set { json["if_changed"] = newValue.json } }
 }
 
 /// Marks the replies of a thread as read, or follows or unfollows the thread. A request does exactly one of
@@ -311,6 +341,31 @@ public struct ChangeThreadRequest: ChatRequest {
     /// The user follows the thread, so `threads` lists it. Once this is set to false, no reply or mention makes the
     /// user follow the thread again.
     public var following: Bool? { get { field("following") } set { json["following"] = newValue.json } }
+}
+
+/// Takes messages of a live room off the screens of its members.
+public struct ClearLiveRequest: ChatRequest {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+    public static var requestName: String { "clear_live" }
+    public static func answer(in frame: ServerFrame) -> [String: JSON] { frame.field("done") }
+
+    public init(
+        room: String,
+        members: [String],
+        time: Int? = nil
+    ) {
+        json = [:]
+        self.room = room
+        self.members = members
+        self.time = time
+    }
+
+    public var room: String { get { field("room") } set { json["room"] = newValue.json } }
+    /// The authors of the messages.
+    public var members: [String] { get { field("members") } set { json["members"] = newValue.json } }
+    /// The `time` of one message. Without it, all messages of the authors are cleared.
+    public var time: Int? { get { field("time") } set { json["time"] = newValue.json } }
 }
 
 /// Closes the named account, or without a name the user's own. Nobody can log in to it any more, and the user
@@ -374,6 +429,8 @@ public struct ConversationsRequest: ChatRequest {
         title: String? = nil,
         current: Bool? = nil,
         previews: Bool? = nil,
+        compact: Bool? = nil,
+        bySortTime: Bool? = nil,
         which: ConversationList? = nil,
         page: String? = nil
     ) {
@@ -388,6 +445,8 @@ public struct ConversationsRequest: ChatRequest {
         self.title = title
         self.current = current
         self.previews = previews
+        self.compact = compact
+        self.bySortTime = bySortTime
         self.which = which
         self.page = page
     }
@@ -415,6 +474,10 @@ public struct ConversationsRequest: ChatRequest {
     public var current: Bool? { get { field("current") } set { json["current"] = newValue.json } }
     /// Each row includes its `preview`. It needs the feature `exact_list`.
     public var previews: Bool? { get { field("previews") } set { json["previews"] = newValue.json } }
+    /// Each row includes its `preview`, and no `last`. It needs the feature `compact`.
+    public var compact: Bool? { get { field("compact") } set { json["compact"] = newValue.json } }
+    /// Orders and pages the list by `sort_time`, and not by `active`. Over HTTP this is the default.
+    public var bySortTime: Bool? { get { field("by_sort_time") } set { json["by_sort_time"] = newValue.json } }
     /// The list to read. The default is `shown`.
     public var which: ConversationList? { get { field("which") } set { json["which"] = newValue.json } }
     /// The `next` of the previous answer. Leave it out to get the first page.
@@ -816,7 +879,8 @@ public struct HistoryRequest: ChatRequest {
         with: [String]? = nil,
         thread: Int? = nil,
         pinned: Bool? = nil,
-        folded: Bool? = nil
+        folded: Bool? = nil,
+        skip: SkippedEvents? = nil
     ) {
         json = [:]
         self.conversation = conversation
@@ -831,6 +895,7 @@ public struct HistoryRequest: ChatRequest {
         self.thread = thread
         self.pinned = pinned
         self.folded = folded
+        self.skip = skip
     }
 
     public var conversation: String { get { field("conversation") } set { json["conversation"] = newValue.json } }
@@ -858,6 +923,8 @@ public struct HistoryRequest: ChatRequest {
     /// The page has only the messages and events of the timeline, with the reader's own reactions. The records of
     /// edits, reactions and recalls are left out. It needs the feature `exact_list`.
     public var folded: Bool? { get { field("folded") } set { json["folded"] = newValue.json } }
+    /// The events that a folded page leaves out.
+    public var skip: SkippedEvents? { get { field("skip") } set { json["skip"] = newValue.json } }
 }
 
 /// Lists the user's invitations, ordered by the ids of the rooms.
@@ -1082,7 +1149,8 @@ public struct MembersRequest: ChatRequest {
         page: String? = nil,
         limit: Int? = nil,
         which: MemberList? = nil,
-        with: [String]? = nil
+        with: [String]? = nil,
+        prefix: String? = nil
     ) {
         json = [:]
         self.room = room
@@ -1090,6 +1158,7 @@ public struct MembersRequest: ChatRequest {
         self.limit = limit
         self.which = which
         self.with = with
+        self.prefix = prefix
     }
 
     public var room: String { get { field("room") } set { json["room"] = newValue.json } }
@@ -1101,6 +1170,9 @@ public struct MembersRequest: ChatRequest {
     /// With `people` in this list, the page includes the profiles of the users whom it names. With `data`, it
     /// includes the app's data of memberships and profiles.
     public var with: [String]? { get { field("with") } set { json["with"] = newValue.json } }
+    /// Lists only the members whose name or display name has words that begin with these. The page includes their
+    /// profiles.
+    public var prefix: String? { get { field("prefix") } set { json["prefix"] = newValue.json } }
 }
 
 /// Shows when a user was online.
@@ -1312,7 +1384,7 @@ public struct ReadRequest: ChatRequest {
     }
 
     public var conversation: String { get { field("conversation") } set { json["conversation"] = newValue.json } }
-    /// The seq of the message, which is its number in the conversation.
+    /// The seq of the last message that the user has read.
     public var seq: Int { get { field("seq") } set { json["seq"] = newValue.json } }
 }
 
@@ -1409,6 +1481,25 @@ public struct ReportsRequest: ChatRequest {
         json = [:]
     }
 
+}
+
+/// Turns `id:` and an app's id into a user's name, or `key:` and an app's key into a room's id. For an API key,
+/// the user or room need not exist. A user can resolve only the key of a room of which they are a member, or
+/// which their directory lists.
+public struct ResolveRequest: ChatRequest {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+    public static var requestName: String { "resolve" }
+    public static func answer(in frame: ServerFrame) -> Resolved { frame.field("resolved") }
+
+    public init(
+        text: String? = nil
+    ) {
+        json = [:]
+        self.text = text
+    }
+
+    public var text: String? { get { field("text") } set { json["text"] = newValue.json } }
 }
 
 /// Logs devices out for good. Their tokens become invalid, and their connections are closed.
@@ -1785,7 +1876,8 @@ public struct SetPushRequest: ChatRequest {
         voip: Bool? = nil,
         hideText: Bool? = nil,
         dataOnly: Bool? = nil,
-        words: PushWordsInput? = nil
+        words: PushWordsInput? = nil,
+        threadMentions: Bool? = nil
     ) {
         json = [:]
         self.app = app
@@ -1796,6 +1888,7 @@ public struct SetPushRequest: ChatRequest {
         self.hideText = hideText
         self.dataOnly = dataOnly
         self.words = words
+        self.threadMentions = threadMentions
     }
 
     /// The name of the push app, which the operator chose when adding its credentials.
@@ -1813,6 +1906,8 @@ public struct SetPushRequest: ChatRequest {
     /// FCM sends data messages to this Android device, and the app shows the notifications itself.
     public var dataOnly: Bool? { get { field("data_only") } set { json["data_only"] = newValue.json } }
     public var words: PushWordsInput? { get { field("words") } set { json["words"] = newValue.json } }
+    /// The badge of this device also counts mentions in thread-only replies.
+    public var threadMentions: Bool? { get { field("thread_mentions") } set { json["thread_mentions"] = newValue.json } }
 }
 
 /// Sets the hours in which the user's notifications make no sound.
@@ -1978,6 +2073,23 @@ public struct UnscheduleRequest: ChatRequest {
     public var scheduled: String { get { field("scheduled") } set { json["scheduled"] = newValue.json } }
 }
 
+/// Ends a watch.
+public struct UnwatchRequest: ChatRequest {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+    public static var requestName: String { "unwatch" }
+    public static func answer(in frame: ServerFrame) -> [String: JSON] { frame.field("done") }
+
+    public init(
+        conversation: String
+    ) {
+        json = [:]
+        self.conversation = conversation
+    }
+
+    public var conversation: String { get { field("conversation") } set { json["conversation"] = newValue.json } }
+}
+
 /// Lists the original of a message and its edits.
 public struct VersionsRequest: ChatRequest {
     public var json: JSON
@@ -2022,4 +2134,22 @@ public struct VoteRequest: ChatRequest {
     /// The positions of all options that the user chooses, from 0 on. They replace the user's earlier vote, so an
     /// empty list takes that back.
     public var options: [Int] { get { field("options") } set { json["options"] = newValue.json } }
+}
+
+/// Shows a room live on this connection. A non-member gets its new records, and everybody gets the viewer count
+/// and, with the permission `see_members`, changes of the members.
+public struct WatchRequest: ChatRequest {
+    public var json: JSON
+    public init(json: JSON) { self.json = json }
+    public static var requestName: String { "watch" }
+    public static func answer(in frame: ServerFrame) -> Watching { frame.field("watching") }
+
+    public init(
+        conversation: String
+    ) {
+        json = [:]
+        self.conversation = conversation
+    }
+
+    public var conversation: String { get { field("conversation") } set { json["conversation"] = newValue.json } }
 }

@@ -1,0 +1,64 @@
+import assert from "node:assert/strict";
+import { setTimeout as delay } from "node:timers/promises";
+
+import { becomes, eventually, until } from "../../../web/test/wait.js";
+import type { Client } from "../client.js";
+import { write, type Scenario } from "../scenario.js";
+import { remove } from "./deletion.js";
+
+/** Waits for three seconds without a request for history. A library that polls asks once a second. */
+const stopsReading = ({ proxy }: Client) => eventually(async () => {
+  const before = proxy.frames("> history").length;
+  await delay(3000);
+  assert.equal(proxy.frames("> history").length, before, "the library keeps reading history");
+});
+
+export const retries: Scenario[] = [{
+  rule: "S15", claim: "a file outlasts a proxy's 408, 429, 500 and 522", needs: "outbox",
+  async run({ ada, proxy, bob }) {
+    proxy.failures.push([408, "timeout"], [429, ""], [500, '{"message": "down"}'], [522, "<html>down</html>"]);
+    const { seq } = await (await ada.queueFile(`@${bob.name}`, "a.txt")).done;
+    assert.deepEqual([seq, proxy.failures], [1, []]);
+  },
+}, {
+  rule: "R15", claim: "a deleted chat is not polled, also after a restart", needs: "cache", slow: true,
+  async run(stage) {
+    const { conversation } = await write(stage.bob, stage.ada, "before the first login");
+    const phone = await stage.another();
+    await phone.open();
+    await until(async () => (await phone.list())[0]);
+    await remove(stage, conversation);
+    await becomes(() => phone.list(), []);
+    await stopsReading(phone);
+    await phone.reopen();
+    await phone.online();
+    await stopsReading(phone);
+  },
+}, {
+  rule: "R15", claim: "a gap that history does not close waits for the next message", needs: "cache", slow: true,
+  async run({ ada, proxy, bob }) {
+    await write(bob, ada, "1");
+    await ada.gets("1");
+    const stop = proxy.rewrite("< history", page => Object.assign(page, { messages: [], more: false, head: 1 }));
+    const lost = proxy.hold("< message", x => x.seq === 2);
+    const before = proxy.frames("> history").length;
+    await write(bob, ada, "2", "3");
+    await proxy.seen("> history", before + 1);
+    await stopsReading(ada);
+    stop();
+    lost.drop();
+    await write(bob, ada, "4");
+    await ada.gets("1", "2", "3", "4");
+  },
+}, {
+  rule: "C7", claim: "in the background the pauses grow beyond 5 seconds", needs: "life", slow: true,
+  async run({ ada, proxy }) {
+    await ada.call("background", { on: true });
+    await ada.goOffline();
+    const { attempts } = proxy;
+    const first = attempts.length;
+    await until(() => attempts.some((time, i) => i > first && time - attempts[i - 1]! > 6000));
+    proxy.down = false;
+    await ada.reconnects(() => ada.call("background", { on: false }));
+  },
+}];
