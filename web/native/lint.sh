@@ -4,4 +4,5 @@ set -eu
 cd "$(dirname "$0")/.."
 test/tsc.sh -p native/tsconfig.screens.json
 test/tsc.sh -p native/tsconfig.hermes.json
+test/tsc.sh -p native/tsconfig.tests.json
 node_modules/.bin/eslint native

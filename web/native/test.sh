@@ -1,7 +1,6 @@
 #!/bin/sh
-# Installs the packed library, and tests its screens in Jest and in Chromium, and its core in Hermes.
+# Installs the packed library, and tests its screens in Jest, in Chromium and with Metro, and its core in Hermes.
 # install.sh must have run.
-# With PARLEY_PICTURES=FOLDER this also saves screenshots.
 set -eu
 cd "$(dirname "$0")"
 PATH=$(realpath "${PARLEY_BIN:-../../build/bin}"):$PATH # The fixture finds parleyd there.
@@ -12,4 +11,5 @@ tar -xzf "node_modules/$package" -C node_modules/parley-chat --strip-components 
 awk '/^```$/ { exit } copying; /^```jsx$/ { copying = 1 }' README.md >node_modules/.readme/app.jsx
 node_modules/.bin/jest --runInBand
 ../test/run.sh native/test/in_browser.ts
+../test/run.sh native/hermes/screens.ts
 ../test/run.sh native/hermes/engine.test.ts

@@ -23,7 +23,8 @@ function compileApp(): string {
   const require = createRequire(resolve("native/package.json"));
   const babel = require("@babel/core") as { transformSync(source: string, options: object): { code: string } };
   const { text } = buildSync({ entryPoints: ["native/hermes/app.ts"], bundle: true, write: false }).outputFiles[0]!;
-  const presets = [[require.resolve("@react-native/babel-preset"), { enableBabelRuntime: false }]];
+  const options = { enableBabelRuntime: false, unstable_transformProfile: "default" }; // This Hermes has no classes.
+  const presets = [[require.resolve("@react-native/babel-preset"), options]];
   return babel.transformSync(text, { filename: "app.js", presets, compact: true }).code;
 }
 

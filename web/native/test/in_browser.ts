@@ -1,92 +1,261 @@
-// Tests layout and scrolling, which Jest lacks. test.sh runs it.
+// Drives the screens as a user does, against a real node. test.sh runs it.
 
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { resolve } from "node:path";
 import { it } from "node:test";
 
 import axe from "axe-core";
-import { buildSync } from "esbuild";
 import type { Page } from "playwright-core";
 
-import { startNode } from "../../client/src/testing.js";
-import { openBrowser } from "../../test/browser.js";
-import { defer, suite } from "../../test/suite.js";
-import { becomes, timeout, until } from "../../test/wait.js";
+import { blobOf, paintPicture } from "../../chat/test/media.js";
+import { grow } from "../../client/src/growing.js";
+import type { Said } from "../../client/src/index.js";
+import { Proxy } from "../../test/proxy.js";
+import { suite } from "../../test/suite.js";
+import { becomes, until } from "../../test/wait.js";
+import { button, fileOf, inTimeline, node, open, person, stop, type Person } from "./support.js";
 
-const script = buildSync({
-  absWorkingDir: resolve("native"), entryPoints: ["test/page.jsx"], bundle: true, write: false, jsx: "automatic",
-  alias: { "react-native": "react-native-web" }, define: { global: "window" },
-}).outputFiles[0]!.text;
-const html = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Screens</title><link rel="icon" href="data:,">
-  <body style="margin: 0"><main style="display: flex; height: 100vh"></main><script src="page.js"></script>`;
-const site = createServer(({ url }, response) => response.end(url === "/" ? html : script));
-await once(site.listen(0, "127.0.0.1").unref(), "listening");
-
-const members = ["Ada", "Bob"];
-const node = await startNode({ rooms: { Garden: members, Archive: members }, options: ["--user-rate", "0"] });
-const [browser, ada, bob] = await Promise.all([openBrowser(), node.device("Ada"), node.device("Bob")]);
-
-async function open(place: object = {}): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 375, height: 700 }, locale: "en-GB" });
-  const faults: string[] = [];
-  page.on("pageerror", error => faults.push(error.message)).setDefaultTimeout(timeout);
-  page.on("console", line => line.type() === "error" && faults.push(line.text()));
-  defer(() => page.close().then(() => assert.deepEqual(faults, [])));
-  const given = { url: node.url, token: await node.token("Ada", "phone"), ...place };
-  await page.addInitScript(`window.given = ${JSON.stringify(given)}`);
-  await page.goto(`http://127.0.0.1:${(site.address() as AddressInfo).port}/`);
-  return page;
+/** Bob owns the room, and Ada is a member. */
+async function garden(title = "Garden") {
+  const [ada, bob] = await Promise.all([person("Ada"), person("Bob")]);
+  return { ada, bob, room: await bob.createRoom(title, [ada.user]) };
 }
 
-/** Checks the rules of accessibility, and saves a screenshot if PARLEY_PICTURES names a folder. */
-async function inspect(page: Page, name: string): Promise<void> {
+async function stored(user: Person, room: string): Promise<Said[]> {
+  const { messages } = await (await node.device(user.appId)).listMessages(room);
+  return messages.filter(x => x.type === "message") as unknown as Said[];
+}
+
+const calls = (page: Page) => page.evaluate<string[][]>("window.calls");
+const box = (page: Page) => page.getByRole("textbox", { name: "Message" });
+const rowOf = (page: Page, title: string) => button(page, new RegExp(`^${title}`));
+
+async function write(page: Page, text: string): Promise<void> {
+  await box(page).fill(text);
+  await button(page, "Send").click();
+}
+
+async function choose(page: Page, ...items: string[]): Promise<void> {
+  for (const item of items)
+    await button(page.getByRole("dialog"), item).click();
+}
+
+async function act(page: Page, text: string, ...items: string[]): Promise<void> {
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await inTimeline(page, text).last().click();
+  await choose(page, ...items);
+}
+
+/** Waits until the menu of a message has just these items beside the reactions, and closes it. */
+async function offers(page: Page, text: string, items: string[]): Promise<void> {
+  await act(page, text);
+  await becomes(async () => (await page.getByRole("dialog").getByRole("button").allInnerTexts())
+    .filter(label => /\w/.test(label)), items);
+  await button(page, "Close").click({ position: { x: 5, y: 5 } });
+}
+
+async function isAccessible(page: Page): Promise<void> {
   await page.evaluate(axe.source);
-  const violations = 'axe.run({ runOnly: ["wcag2a", "wcag2aa"] }).then(x => x.violations.map(y => y.id))';
-  await becomes(() => page.evaluate(violations), []);
-  if (process.env.PARLEY_PICTURES)
-    await page.screenshot({ path: `${process.env.PARLEY_PICTURES}/${name}.png` });
+  await becomes(() => page.evaluate(`axe.run({ runOnly: ["wcag2a", "wcag2aa"] })
+    .then(x => x.violations.flatMap(y => y.nodes.map(z => y.id + " " + z.html)))`), []);
 }
 
-const isInSight = (page: Page, text: string) => page.getByText(text, { exact: true })
+const isInSight = (page: Page, text: string) => inTimeline(page, text)
   .evaluateAll(all => all.map(x => x.getBoundingClientRect()).some(x => x.top >= 0 && x.bottom < innerHeight - 60));
 
-suite("the screens in a browser", () => Promise.all([browser.close(), node.close()]), () => {
-  it("lead from the list to a room and its thread, and are readable in both schemes", async () => {
-    const room = await node.roomId("Garden");
-    const { seq } = await bob.sendMessage(room, { text: "Who waters the tomatoes while I am away next week?" });
-    await ada.sendMessage(room, { text: "I can.", reply_to: seq });
-    await bob.sendMessage(room, { text: "The key is under the pot.", thread: seq });
-    const page = await open();
-    await page.getByText("1 unread").waitFor();
-    await inspect(page, "list");
-    await page.getByRole("button", { name: /^Garden/ }).click();
-    await page.getByText("The key is").click();
-    await page.getByRole("button", { name: "👍" }).click();
-    await page.getByText("I can.").click();
-    await page.getByText("👍 1").waitFor();
-    await inspect(page, "room");
-    await page.emulateMedia({ colorScheme: "dark" });
-    await page.getByText("1 reply").click();
-    await page.getByText("Bob: Who waters").waitFor();
-    await page.getByText("👍 1").click();
-    await page.getByText("👍").waitFor({ state: "detached" });
-    await page.getByLabel("Message").fill("Found it");
-    await page.getByRole("button", { name: "Send" }).click();
-    await becomes(async () => (await bob.listMessages(room, { thread: seq })).messages.length, 2);
-    await inspect(page, "thread");
+suite("the screens in a browser", stop, () => {
+  it("list: previews, badges, typing, mute, pin and search", async () => {
+    const { ada, bob, room } = await garden();
+    await room.send({ text: "**Water** the tomatoes", mentions: [ada.user] });
+    await bob.with(ada.user).send("Lunch?");
+    const page = await open(ada);
+    const row = rowOf(page, "Garden");
+    await row.getByText("Water the tomatoes").waitFor();
+    await row.getByLabel("1 unread").waitFor();
+    await row.getByLabel("1 mention").waitFor();
+    await isAccessible(page);
+    await until(async () => room.typing().then(() => row.getByText("Bob is typing…").count()));
+
+    for (const items of [["Pin"], ["Mute…", "Until I turn it off"]]) {
+      await row.click({ delay: 800 });
+      await choose(page, ...items);
+    }
+    await row.getByLabel("Muted").waitFor();
+    await row.getByLabel("Pinned").waitFor();
+    await becomes(async () => (await row.boundingBox())!.y < (await rowOf(page, "Bob").boundingBox())!.y, true);
+
+    await page.getByRole("searchbox").fill("gard");
+    await rowOf(page, "Bob").waitFor({ state: "detached" });
+    await row.waitFor();
+    await page.getByRole("searchbox").fill("cucumbers");
+    await page.getByText("Nothing found").waitFor();
+    await page.getByRole("searchbox").fill("tomatoes");
+    await button(page, /Bob: .Water the tomatoes/).click();
+    await inTimeline(page, "Water the tomatoes").waitFor();
   });
 
-  it("open at an old message, scroll to both ends, and mark as read only at the last one", async () => {
-    const [room, seqs] = [await node.roomId("Archive"), [] as number[]];
+  it("list: an avatar by URL loads if a backend has set it, and otherwise only with the app's consent", async () => {
+    const [ada, bob, eve] = await Promise.all([person("Ada"), person("Bob"), person("Eve")]);
+    const [trusted, own] = [`${node.url}/parley-icon.png?bob`, `${node.url}/parley-icon.png?eve`];
+    await node.backend.putUser(`id:${bob.appId}`, { avatar: trusted });
+    await eve.setProfile({ avatar: own });
+    await Promise.all([bob, eve].map(each => each.with(ada.user).send("Hello")));
+    for (const [avatarOrigins, expected] of [[undefined, [trusted]], [[node.url], [trusted, own]]]) {
+      const page = await open(ada, { look: { avatarOrigins } });
+      await Promise.all(["Bob", "Eve"].map(name => rowOf(page, name).waitFor()));
+      await becomes(() => page.evaluate(() =>
+        performance.getEntriesByType("resource").map(x => x.name).filter(x => x.includes("parley-icon")))
+        .then(urls => [...new Set(urls)].sort()), expected);
+    }
+  });
+
+  it("offline, it says so and sends later; it has empty and error states", async () => {
+    const [ada, proxy] = await Promise.all([person("Ada"), new Proxy(Number(new URL(node.url).port)).start()]);
+    const page = await open(ada, { url: proxy.url });
+    await page.getByText("No chats yet").waitFor();
+    const room = await ada.createRoom("Garden", []);
+    await rowOf(page, "Garden").click();
+    await page.getByText("Nothing here yet. Say hello.").waitFor();
+    proxy.goDown();
+    await write(page, "Later");
+    await button(page, /waiting$/).waitFor();
+    await button(page, "Back").click();
+    await page.getByText(/^Offline/).waitFor();
+    proxy.down = false;
+    await page.getByText(/^Offline/).waitFor({ state: "detached" });
+    await becomes(async () => (await stored(ada, room.id)).map(x => x.text), ["Later"]);
+
+    const stranger = await open(await person("Eve"), { room: room.id });
+    await stranger.getByRole("alert").waitFor();
+  });
+
+  it("timeline: Markdown, links and mentions; other schemes and HTML stay text", async () => {
+    const { ada, room } = await garden();
+    await room.send("**Bold** and `code`\n\n- first\n- second");
+    await room.send("[run](javascript:alert(1)) [call](tel:123) [app](myapp://pay) <img src=x> <b>raw</b>");
+    await room.send("[the plan](https://example.org/plan) or [mail](mailto:bob@example.org)");
+    await room.send({ text: "@ada, look", mention_spans: [{ user: ada.user, offset: 0, length: 4 }] });
+    const page = await open(ada, { room: room.id });
+    const weightOf = (text: string) => inTimeline(page, text).evaluate(x => getComputedStyle(x).fontWeight);
+    assert.deepEqual([await weightOf("Bold"), await weightOf("second"), await weightOf("@Ada")], ["700", "400", "700"]);
+    await inTimeline(page, /<img src=x> <b>raw<\/b>/).waitFor();
+    assert.equal(await page.getByRole("link").count(), 2);
+    await page.getByRole("link", { name: "the plan" }).click();
+    await page.getByRole("link", { name: "mail" }).click();
+    await becomes(() => calls(page),
+      [["openLink", "https://example.org/plan"], ["openLink", "mailto:bob@example.org"]]);
+    await isAccessible(page);
+  });
+
+  it("timeline: separators, quotes, reactions, threads and receipts", async () => {
+    const { ada, bob, room } = await garden();
+    const { seq } = await room.send("Who waters?");
+    const page = await open(ada);
+    await rowOf(page, "Garden").getByLabel("1 unread").click();
+    await page.getByRole("heading", { name: "Today" }).waitFor();
+    await page.getByRole("heading", { name: "New messages" }).waitFor();
+
+    await act(page, "Who waters?", "👍");
+    await becomes(async () => (await stored(bob, room.id))[0]!.reactions, { "👍": 1 });
+    await page.getByRole("checkbox", { name: "👍 1", checked: true }).click();
+    await page.getByRole("checkbox").waitFor({ state: "detached" });
+
+    await act(page, "Who waters?", "Reply");
+    await page.getByText("Replying to Bob").waitFor();
+    await write(page, "I do");
+    await page.getByRole("link", { name: "Bob Who waters?" }).waitFor();
+    await button(page, /^Actions for You, .*(sent|received)$/).waitFor();
+    await room.read((await stored(bob, room.id)).at(-1)!.seq);
+    await button(page, /^Actions for You, .*read$/).waitFor();
+
+    await act(page, "Who waters?", "Reply in thread");
+    await page.getByRole("heading", { name: "Thread" }).waitFor();
+    await write(page, "Where is the key?");
+    await inTimeline(page, "Where is the key?").waitFor();
+    await isAccessible(page);
+    await button(page, "Back").click();
+    await button(page, "1 reply").waitFor();
+    assert.deepEqual((await stored(bob, room.id)).slice(1).map(x => [x.text, x.thread ?? x.reply_to]),
+      [["I do", seq], ["Where is the key?", seq]]);
+  });
+
+  it("timeline: polls, link previews, locations and streamed answers", async () => {
+    const { ada, bob, room } = await garden();
+    const poll = await room.send({ text: "When?", poll: { options: ["Monday", "Friday"] } });
+    const { seq } = await room.send("Look at this");
+    await node.backend.annotateMessage(room.id, seq, "preview",
+      { data: { url: "https://seeds.example.org/beans", title: "Runner beans" } });
+    await room.send({ location: { latitude: 52.5, longitude: 13.4, label: "The shed" } });
+    const page = await open(ada, { room: room.id });
+    await page.getByRole("checkbox", { name: "Friday, 0 votes" }).click();
+    await page.getByRole("checkbox", { name: "Friday, 1 vote", checked: true }).waitFor();
+    await becomes(async () => (await room.votes(poll.seq)).length, 1);
+    await page.getByRole("link", { name: "seeds.example.org Runner beans" }).click();
+    await page.getByRole("link", { name: /^The shed/ }).click();
+    await becomes(() => calls(page), [["openLink", "https://seeds.example.org/beans"],
+      ["openLink", "https://www.openstreetmap.org/?mlat=52.500000&mlon=13.400000&zoom=16"]]);
+
+    const answer = grow(bob, room, async function* () {
+      yield "Sow **in May**";
+      await inTimeline(page, "in May").waitFor();
+      await isAccessible(page);
+      yield ", not before.";
+    }());
+    await answer;
+    await page.locator("[aria-busy]").waitFor({ state: "detached" });
+    await inTimeline(page, "Sow in May, not before.").waitFor();
+  });
+
+  it("timeline: pictures with a viewer, files and voice notes", async () => {
+    const { ada, room } = await garden();
+    const page = await open(ada, { room: room.id });
+    await room.sendFiles([blobOf(await paintPicture(page, "a.png")), blobOf(await paintPicture(page, "b.png", 1, 90))]);
+    await room.sendFile(fileOf("plan.pdf", "application/pdf", "the plan"));
+    await room.sendFile(fileOf("voice.m4a", "audio/mp4"), { duration_ms: 14_000, waveform: "20ff80" });
+
+    await button(page, "a.png").click();
+    const viewer = page.getByRole("dialog");
+    await viewer.getByText("1 of 2").waitFor();
+    await button(viewer, "Next picture").click();
+    await becomes(() => viewer.getByRole("img", { name: "b.png" }).last()
+      .evaluate((x: HTMLImageElement) => x.naturalWidth), 900);
+    await isAccessible(page);
+    await button(viewer, "Close").click();
+
+    await page.getByRole("link", { name: /^plan\.pdf/ }).click();
+    await until(async () => (await calls(page)).length);
+    assert.equal(await (await fetch((await calls(page))[0]![1]!)).text(), "the plan");
+
+    await inTimeline(page, "0:14").waitFor();
+    await button(page, "Play").click();
+    await inTimeline(page, "0:03").waitFor();
+    await until(async () => (await calls(page)).length === 2);
+    await button(page, "Pause").click();
+    await becomes(async () => (await calls(page)).slice(1), [["play", "la la"], ["pause"]]);
+  });
+
+  it("timeline: a failed send says why, and can be tried again", async () => {
+    const { ada, bob, room } = await garden();
+    await node.backend.putAppWords("refuse", new Blob(["weeds"]));
+    const page = await open(ada, { room: room.id });
+    await write(page, "weeds");
+    await page.getByRole("alert").getByText(/^Not sent\./).waitFor();
+    await node.backend.putAppWords("refuse", new Blob([""]));
+    await until(async () => {
+      await button(page, "Try again").evaluateAll(all => all.forEach(x => (x as HTMLElement).click()));
+      return (await stored(bob, room.id)).length;
+    });
+    await page.getByRole("alert").waitFor({ state: "detached" });
+    assert.deepEqual((await stored(bob, room.id)).map(x => x.text), ["weeds"]);
+  });
+
+  it("timeline: opens at an old message, scrolls to both ends, and marks as read only at the last", async () => {
+    const [{ ada, room }, seqs] = [await garden(), [] as number[]];
     for (let i = 0; i < 160; ++i)
-      seqs.push((await bob.sendMessage(room, { text: `Note ${i}` })).seq);
-    const unread = async () => (await ada.listConversations()).conversations.find(x => x.conversation === room)!.unread;
-    const page = await open({ room, at: seqs[70] });
+      seqs.push((await room.send(`Note ${i}`)).seq);
+    const laptop = await node.device(ada.appId);
+    const unread = async () => (await laptop.listConversations()).conversations[0]!.unread;
+    const page = await open(ada, { room: room.id, at: seqs[70] });
     await until(() => isInSight(page, "Note 70"));
-    await inspect(page, "old");
     await page.mouse.move(180, 300);
     const scrollTo = (text: string, by: number) =>
       until(() => page.mouse.wheel(0, by).then(() => isInSight(page, text)));
@@ -96,8 +265,128 @@ suite("the screens in a browser", () => Promise.all([browser.close(), node.close
     await becomes(unread, 0);
     await page.reload();
     await until(() => isInSight(page, "Note 70"));
-    await page.getByLabel("Message").fill("Own");
-    await page.getByRole("button", { name: "Send" }).click();
+    await write(page, "Own");
     await until(() => isInSight(page, "Own"));
+  });
+
+  it("composer: mention suggestions, edits, attachments, voice notes and drafts", async () => {
+    const { ada, bob, room } = await garden();
+    const last = async () => (await stored(bob, room.id)).at(-1);
+    const page = await open(ada);
+    await rowOf(page, "Garden").click();
+    await box(page).fill("Hello @B");
+    await button(page.getByLabel("Suggestions"), /^Bob/).click();
+    await button(page, "Send").click();
+    await becomes(async () => (await last())?.mentions, [bob.user]);
+
+    await write(page, "Tpyo");
+    await becomes(async () => (await last())?.text, "Tpyo");
+    await act(page, "Tpyo", "Edit");
+    await box(page).fill("Typo");
+    await button(page, "Save").click();
+    await button(page, /edited/).waitFor();
+    await becomes(async () => (await last())?.text, "Typo");
+
+    for (const source of ["Camera", "Pictures", "Files"]) {
+      await button(page, "Attach files").click();
+      await button(page, source).click();
+      await page.getByText({ Camera: /settings of your phone/, Pictures: "photo.png", Files: "plan.txt" }[source]!)
+        .waitFor();
+    }
+    await isAccessible(page);
+    await write(page, "Both");
+    await becomes(async () => (await last())?.attachments?.map(x => x.name), ["photo.png", "plan.txt"]);
+
+    await button(page, "Record a voice message").click();
+    await button(page, "Send").click();
+    await becomes(async () => (await last())?.file?.type, "audio/mp4");
+    await button(page, "Play").waitFor();
+
+    await box(page).fill("Not yet");
+    await button(page, "Back").click();
+    await rowOf(page, "Garden").getByText("Draft:").waitFor();
+    await rowOf(page, "Garden").click();
+    assert.equal(await box(page).inputValue(), "Not yet");
+  });
+
+  it("actions: a member copies, recalls, reports and blocks, and gets nothing of a moderator's", async () => {
+    const { ada, bob, room } = await garden();
+    await room.send("Buy now");
+    const page = await open(ada, { room: room.id });
+    await offers(page, "Buy now", ["Reply", "Copy text", "Report message", "Block"]);
+    await act(page, "Buy now", "Copy text");
+    await becomes(() => calls(page), [["copy", "Buy now"]]);
+
+    await write(page, "Oops");
+    await button(page, /^Actions for You, .*(sent|received)$/).waitFor();
+    await offers(page, "Oops", ["Reply", "Copy text", "Edit", "Delete"]);
+    await act(page, "Oops", "Delete", "Delete for everybody");
+    await becomes(async () => (await stored(bob, room.id)).map(x => x.text), ["Buy now"]);
+
+    await act(page, "Buy now", "Report message");
+    await page.getByRole("radio", { name: /^Spam/ }).click();
+    await isAccessible(page);
+    await choose(page, "Send report");
+    await page.getByText("Thank you. The report was sent.").waitFor();
+    await act(page, "Buy now", "Block");
+    await page.getByText("Message of a person you blocked").waitFor();
+    const { contacts } = await (await node.device(ada.appId)).listContacts({ which: "blocked" });
+    assert.deepEqual(contacts.map(x => x.name), [bob.user]);
+  });
+
+  it("actions: a moderator pins, deletes, mutes and bans; a control without its adapter is hidden", async () => {
+    const { ada, bob, room } = await garden();
+    for (const text of ["Keep", "Rude"])
+      await ada.conversation(room.id).send(text);
+    const page = await open(bob, { room: room.id, without: ["copy", "record"] });
+    await offers(page, "Rude",
+      ["Reply", "Pin", "Report message", "Delete", "Block", "Mute the author…", "Ban the author…"]);
+    assert.equal(await button(page, "Record a voice message").count(), 0);
+    await act(page, "Keep", "Pin");
+    await page.getByLabel("Pinned").waitFor();
+    await act(page, "Rude", "Delete", "Delete for everybody");
+    await becomes(async () => (await stored(bob, room.id)).map(x => x.text), ["Keep"]);
+
+    await act(page, "Keep", "Mute the author…", "1 hour");
+    await page.getByText("The author is muted.").waitFor();
+    const muted = await open(ada, { room: room.id });
+    await muted.getByText("An admin has muted you in this room.").waitFor();
+    assert.equal(await box(muted).count(), 0);
+    await act(page, "Keep", "Ban the author…", "Ban");
+    await becomes(async () => (await room.members("banned")).map(x => x.name), [ada.user]);
+  });
+
+  it("all: themes, Arabic from right to left, and safe areas", async () => {
+    const { ada, room } = await garden();
+    await room.send("Theirs");
+    await ada.conversation(room.id).send("Mine");
+    const page = await open(ada, { look: { lang: "ar", insets: { top: 50, bottom: 30 } } });
+    assert.ok((await page.getByRole("heading", { name: "المحادثات" }).boundingBox())!.y >= 50);
+    await rowOf(page, "Garden").click();
+    const [theirs, mine] = await Promise.all(["Theirs", "Mine"].map(text => inTimeline(page, text).boundingBox()));
+    assert.ok(mine!.x < theirs!.x);
+    const [back, input] =
+      await Promise.all([button(page, "رجوع"), page.getByRole("textbox")].map(x => x.boundingBox()));
+    assert.ok(back!.y >= 50 && back!.x > 300 && input!.y + input!.height <= 730);
+
+    const brightness = () => inTimeline(page, "Mine").evaluate(x => Number(/\d+/.exec(getComputedStyle(x).color)));
+    assert.ok(await brightness() < 64);
+    await isAccessible(page);
+    await page.emulateMedia({ colorScheme: "dark" });
+    await until(async () => await brightness() > 192);
+    await isAccessible(page);
+  });
+
+  it("all: an app replaces parts, and wraps the default ones", async () => {
+    const { ada, room } = await garden();
+    await room.send("Hello");
+    const page = await open(ada, { withParts: true });
+    await page.getByText("Garden has 1").click();
+    await page.getByText("In Garden").waitFor();
+    await inTimeline(page, "Hello").waitFor();
+    await inTimeline(page, "5 letters").waitFor();
+    await page.getByText("Thank", { exact: true }).click();
+    await button(page, "Send").click();
+    await inTimeline(page, "7 letters").waitFor();
   });
 });

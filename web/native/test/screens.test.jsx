@@ -2,19 +2,22 @@ import { webcrypto } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 
-import { act, configure, fireEvent, render, screen, waitFor } from "@testing-library/react-native";
+import { configure, fireEvent, render, screen, waitFor } from "@testing-library/react-native";
 import { openDatabaseAsync } from "expo-sqlite";
+import drafts from "expo-sqlite/kv-store";
 import { connect } from "parley-chat";
 import { fileFrom } from "parley-chat/native";
-import { ChatScreen } from "parley-chat/native-ui";
+import { ChatLook, ChatScreen } from "parley-chat/native-ui";
 import { ChatProvider } from "parley-chat/react";
 import * as sealed from "parley-chat/sealed";
 import { sqliteStore } from "parley-chat/store";
 import { startNode } from "parley-chat/testing";
+import { DeviceEventEmitter, StyleSheet } from "react-native";
 
 import { Proxy } from "../../test/proxy";
 import { timeout } from "../../test/wait";
 import { Chats, openChat } from "../node_modules/.readme/app";
+import { Clipboard, played } from "./expo_mocks";
 
 let mockFolder;
 jest.mock("@react-native-community/netinfo", () => ({ addEventListener: () => () => undefined }), { virtual: true });
@@ -22,6 +25,19 @@ jest.mock("expo-sqlite", () => ({
   openDatabaseAsync: name =>
     jest.requireActual("../../client/test/support/expo_sqlite").openDatabaseAsync(`${mockFolder}/${name}`),
 }), { virtual: true });
+jest.mock("expo-sqlite/kv-store", () => {
+  const items = new Map();
+  return { items, getItem: async key => items.get(key), setItem: async (...item) => items.set(...item),
+    removeItem: async key => items.delete(key) };
+}, { virtual: true });
+jest.mock("react-native-safe-area-context", () => ({
+  SafeAreaProvider: ({ children }) => children, useSafeAreaInsets: () => ({ top: 47, bottom: 34, left: 0, right: 0 }),
+}), { virtual: true });
+jest.mock("expo-audio", () => jest.requireActual("./expo_mocks").Audio, { virtual: true });
+jest.mock("expo-clipboard", () => jest.requireActual("./expo_mocks").Clipboard, { virtual: true });
+jest.mock("expo-document-picker", () => jest.requireActual("./expo_mocks").DocumentPicker, { virtual: true });
+jest.mock("expo-file-system", () => jest.requireActual("./expo_mocks").FileSystem, { virtual: true });
+jest.mock("expo-image-picker", () => jest.requireActual("./expo_mocks").ImagePicker, { virtual: true });
 configure({ asyncUtilTimeout: timeout });
 
 let node, proxy, room, ada, bob, opened;
@@ -44,7 +60,7 @@ afterEach(async () => {
 async function quit() {
   for (const { chat, store } of opened.splice(0)) {
     await chat.close();
-    await store.close();
+    await store?.close();
   }
 }
 
@@ -66,13 +82,14 @@ const screenOf = (chat, props) =>
   <ChatProvider chat={chat}><ChatScreen conversation={chat.conversation(room)} {...props} /></ChatProvider>;
 
 const press = async text => fireEvent.press(await screen.findByText(text));
+const pressIcon = async label => fireEvent.press(await screen.findByLabelText(label));
 const becomes = (actual, expected) => waitFor(async () => expect(await actual()).toEqual(expected));
 const stored = async () => (await bob.listMessages(room)).messages.filter(x => x.type === "message");
 const unread = async () => (await ada.listConversations()).unread;
 
-async function write(text) {
-  await act(async () => fireEvent.changeText(screen.getByLabelText("Message"), text));
-  await act(async () => fireEvent.press(screen.getByText("Send")));
+async function write(text, button = "Send") {
+  await fireEvent.changeText(await screen.findByLabelText("Message"), text);
+  await pressIcon(button);
 }
 
 const bytes = Uint8Array.from({ length: 70_000 }, (_, i) => i % 251);
@@ -81,8 +98,8 @@ const pickFiles = async () => [fileFrom({
 })];
 
 async function attach() {
-  await press("Attach");
-  await screen.findByText("Discard");
+  await pressIcon("Attach files");
+  await screen.findByLabelText("Remove plan.pdf");
 }
 
 test("the README's app starts offline with history and names, and sends later", async () => {
@@ -90,42 +107,94 @@ test("the README's app starts offline with history and names, and sends later", 
   for (const down of [false, true]) {
     await quit();
     proxy.down = down;
-    render(<Chats chat={await start()} />);
+    await render(<Chats chat={await start()} />);
     await press("Garden");
     await screen.findByText("Bob");
     await screen.findByText("Grüße 🌷");
   }
   await screen.findByText(/^Offline/);
   await write("Thanks");
-  await screen.findByText("Waiting");
+  await screen.findByLabelText(/, waiting$/);
   await press("Back");
   await press("Thanks");
   proxy.down = false;
-  await screen.findByText(/· Sent$/);
+  await screen.findByLabelText(/, sent$/);
   expect((await stored()).map(x => x.text)).toEqual(["Grüße 🌷", "Thanks"]);
+});
+
+test("the example app copies, picks, records, plays and keeps drafts through Expo's modules", async () => {
+  const { name, token } = await node.token("Ada");
+  Object.assign(process.env,
+    { EXPO_PUBLIC_PARLEY_URL: node.url, EXPO_PUBLIC_PARLEY_USER: name, EXPO_PUBLIC_PARLEY_TOKEN: token });
+  const { default: App, opening } = jest.requireActual("../example/App");
+  const chat = await opening;
+  opened.push({ chat });
+  await bob.sendMessage(room, { text: "Hello" });
+  await render(<App />);
+  await press("Garden");
+  await pressIcon(/^Actions for Bob/);
+  await press("Copy text");
+  await becomes(() => Clipboard.setStringAsync.mock.calls, [["Hello"]]);
+
+  for (const [source, file] of [["Files", "plan.txt"], ["Pictures", "roses.gif"]]) {
+    await pressIcon("Attach files");
+    await press(source);
+    await screen.findByText(file);
+  }
+  await pressIcon("Attach files");
+  await press("Camera");
+  await screen.findByText("Allow this in the settings of your phone.");
+  await pressIcon("Send");
+  await pressIcon("Record a voice message");
+  await waitFor(() => expect(screen.getByLabelText("Send")).toBeEnabled());
+  await pressIcon("Send");
+  const files = async () => (await stored()).flatMap(x => x.attachments ?? x.file ?? []);
+  await becomes(async () => (await files()).map(x => [x.name, x.size]).sort(),
+    [["plan.txt", 8], ["roses.gif", 6], ["voice.m4a", 5]]);
+  await pressIcon("Play");
+  await becomes(() => played.length, 1);
+  expect(await (await fetch(played[0])).text()).toBe("la la");
+
+  await fireEvent.changeText(screen.getByLabelText("Message"), "Not yet");
+  await becomes(() => [...drafts.items.values()].some(x => x.includes("Not yet")), true);
+});
+
+test("the composer rises above the keyboard, which covers the lower inset", async () => {
+  await render(<ChatLook insets={{ bottom: 34 }}>{screenOf(await start())}</ChatLook>);
+  const box = await screen.findByLabelText("Message");
+  const ancestors = node => node ? [node, ...ancestors(node.parent)] : [];
+  const spaceBelow = () =>
+    ancestors(box.parent).reduce((sum, x) => sum + (StyleSheet.flatten(x.props.style)?.paddingBottom ?? 0), 0);
+  await fireEvent(ancestors(box).findLast(x => x.props.onLayout), "layout",
+    { persist: () => undefined, nativeEvent: { layout: { x: 0, y: 0, width: 390, height: 800 } } });
+  expect(spaceBelow()).toBe(34);
+  DeviceEventEmitter.emit("keyboardWillShow", { endCoordinates: { screenY: 500, height: 300 } });
+  await becomes(spaceBelow, 300);
+  DeviceEventEmitter.emit("keyboardWillHide", {});
+  await becomes(spaceBelow, 34);
 });
 
 test("a covered timeline marks nothing as read", async () => {
   await bob.sendMessage(room, { text: "Hello" });
   const chat = await start();
-  render(screenOf(chat, { focused: false }));
+  await render(screenOf(chat, { focused: false }));
   await screen.findByText("Hello");
   await chat.saved();
   await chat.request("ping");
   expect([await unread(), chat.conversation(room).unread]).toEqual([1, 1]);
-  screen.rerender(screenOf(chat));
+  await screen.rerender(screenOf(chat));
   await becomes(unread, 0);
 });
 
 test("files, edits and reactions wait without a network, and a waiting message can be cancelled", async () => {
   await ada.sendMessage(room, { text: "Tpyo" });
-  render(screenOf(await start(), { pickFiles }));
+  await render(screenOf(await start(), { pickFiles }));
   await press("Tpyo");
   proxy.down = true;
   proxy.cut();
   await screen.findByText(/^Offline/);
   await press("Edit");
-  await write("Typo");
+  await write("Typo", "Save");
   await press("Typo");
   await press("👍");
   await screen.findByText("👍 1");
@@ -134,12 +203,12 @@ test("files, edits and reactions wait without a network, and a waiting message c
     await write(text);
   }
   await press("The wrong one");
-  await press("Cancel");
+  await press("Do not send");
   await becomes(() => screen.queryAllByText("The wrong one").length, 0);
   proxy.down = false;
   await becomes(async () => (await stored()).map(x => [x.text, x.reactions, x.attachments?.[0].size]),
     [["Typo", { "👍": 1 }, undefined], ["The plan", undefined, bytes.length]]);
-  for (const text of ["Typo", "Delete", "Delete for everyone"])
+  for (const text of ["Typo", "Delete", "Delete for everybody"])
     await press(text);
   await becomes(async () => (await stored()).map(x => x.text), ["The plan"]);
 });
@@ -154,14 +223,15 @@ test("refused work stays until it is discarded, and a user who may not write has
   await node.backend.putRoomType("closed", { roles: [{ name: "member", can: ["leave"] }] });
   await node.backend.changeRoom(room, { type: "closed" });
   proxy.down = false;
-  render(screenOf(await start()));
-  await screen.findByText("You cannot write here.");
+  await render(screenOf(await start()));
+  await screen.findByText("You cannot write here");
   for (const left of [2, 1]) {
-    await becomes(() => screen.queryAllByText(/^Not sent/).length, left);
-    fireEvent.press(screen.getAllByText("Discard")[0]);
+    await becomes(() => screen.queryAllByText(/Not sent/).length, left);
+    await fireEvent.press(screen.getAllByText("Delete")[0]);
   }
   await becomes(() => screen.queryAllByText(/Not sent|Too late|New|Old/).length, 1);
   await press("Old");
+  await screen.findByLabelText("Close");
   expect(screen.queryByText(/Edit|👍/)).toBeNull();
 });
 
@@ -174,12 +244,12 @@ test("a sealed text and file reach the other phone, and an offline start shows t
   const conversation = own.with(other.user);
   await new sealed.Sealing(own).seal(conversation);
   room = conversation.id;
-  render(screenOf(own, { pickFiles }));
+  await render(screenOf(own, { pickFiles }));
   await attach();
   await write("Geheim 🔒");
 
   const onOpenFile = jest.fn(file => other.download(file));
-  render(screenOf(other, { onOpenFile }));
+  await render(screenOf(other, { onOpenFile }));
   await press("plan.pdf");
   const file = await onOpenFile.mock.results[0].value;
   expect(Buffer.from(await file.arrayBuffer()).equals(bytes)).toBe(true);
@@ -187,7 +257,7 @@ test("a sealed text and file reach the other phone, and an offline start shows t
 
   await quit();
   proxy.down = true;
-  render(screenOf(await startSealing("Bob")));
+  await render(screenOf(await startSealing("Bob")));
   await screen.findByText("Geheim 🔒");
-  await screen.findByText("Encrypted end to end");
+  await screen.findByText("End-to-end encrypted");
 });

@@ -1,37 +1,39 @@
 import { useEffect, useState, type RefObject } from "react";
 import type { FlatList } from "react-native";
 
+import type { Shown } from "../../../client/src/index.js";
+
 /** A list draws its next rows after so many milliseconds. */
 const batchMs = 100;
 
 interface Scrolling {
   isUnderWay: boolean;
+  scrollTo: (seq: number) => void;
   onScrollToIndexFailed: (failure: { index: number; averageItemLength: number }) => void;
 }
 
 /**
- * Scrolls to a row once, as soon as `index` is positive. A list can scroll only to a row that it has measured, so
- * after a failure it goes to the likely place, and tries again.
+ * Scrolls to a message as soon as the list has it, at first to `at`. A list can scroll only to a row that it has
+ * measured, so after a failure it goes to the likely place, and tries again.
  */
-export function useScrollOnce<T>(list: RefObject<FlatList<T> | null>, index: number): Scrolling {
-  const [attempt, setAttempt] = useState<number | "done">(0);
-  if (index === 0 && attempt !== "done") // A list begins there.
-    setAttempt("done");
-  const isUnderWay = index > 0 && attempt !== "done";
+export function useScrollTo(list: RefObject<FlatList<Shown> | null>, rows: Shown[], at?: number): Scrolling {
+  const [goal, setGoal] = useState(at ? { seq: at } : undefined);
+  const index = goal ? rows.findIndex(row => row.seq === goal.seq) : -1;
   useEffect(() => {
-    if (!isUnderWay)
+    if (index < 0)
       return;
     const timer = setTimeout(() => {
-      setAttempt("done");
+      setGoal(undefined);
       list.current?.scrollToIndex({ index, viewPosition: 0.5, animated: false });
     }, batchMs);
     return () => clearTimeout(timer);
-  }, [index, attempt]);
+  }, [index, goal]);
   return {
-    isUnderWay,
+    isUnderWay: index > 0,
+    scrollTo: seq => setGoal({ seq }),
     onScrollToIndexFailed({ index, averageItemLength }) {
       list.current?.scrollToOffset({ offset: index * averageItemLength, animated: false });
-      setAttempt(Number(attempt) + 1);
+      setGoal({ seq: rows[index]!.seq });
     },
   };
 }

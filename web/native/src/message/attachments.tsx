@@ -1,0 +1,102 @@
+import type { ReactElement } from "react";
+import { Image, Pressable, StyleSheet, useWindowDimensions, View } from "react-native";
+
+import type { FileRef, Said, Shown } from "../../../client/src/index.js";
+import { inPlainOrder, isVoiceNote } from "../../../client/src/internal.js";
+import { useChat } from "../../../client/src/react.js";
+import { useLook } from "../look/look.js";
+import { filesOf, frameSize, numeral, showsAsPicture, sizeOfFile, t } from "../shared.js";
+import { layout } from "../ui/controls.js";
+import { Icon } from "../ui/icon.js";
+import { Words } from "../ui/words.js";
+import { useOpenLink, useTimeline, type MessageProps } from "./context.js";
+import { isFetched, usePicture } from "./source.js";
+import { VoiceNote } from "./voice_note.js";
+
+const gap = 2;
+/** A narrower picture would leave no room for its caption. */
+const minWidth = 180;
+
+/** The node does not have the files of a waiting message yet. */
+export const picturesOf = (message: Shown & Said): FileRef[] =>
+  filesOf(message).filter(file => showsAsPicture(file) && file.url);
+
+/** Returns the width of a message's pictures, and the size of each. Several stand in two columns. */
+export function usePictureSizes(pictures: FileRef[]) {
+  const most = Math.min(280, Math.round(useWindowDimensions().width * 0.68));
+  if (pictures.length === 1) {
+    const { width, height } = frameSize(pictures[0]!, most);
+    const size = { width: Math.max(width, minWidth), height: Math.max(height, 96) };
+    return { width: size.width, sizes: [size] };
+  }
+  const half = Math.floor((most - gap) / 2);
+  const width = 2 * half + gap;
+  const isWide = (at: number) => at === 0 && pictures.length % 2 === 1;
+  return { width, sizes: pictures.map((_, at) => ({ width: isWide(at) ? width : half, height: half })) };
+}
+
+export function Pictures({ message }: MessageProps): ReactElement {
+  const pictures = picturesOf(message);
+  const { sizes } = usePictureSizes(pictures);
+  return (
+    <View style={styles.pictures}>
+      {pictures.map((file, at) =>
+        <Picture key={`${at} ${file.sha256}`} message={message} file={file} size={sizes[at]!} />)}
+    </View>
+  );
+}
+
+function Picture({ message, file, size }: MessageProps & { file: FileRef; size: { width: number; height: number } }) {
+  const [{ openMenu, openPicture, onOpenFile }, { colors }] = [useTimeline(), useLook()];
+  const { uri, failed, onError } = usePicture(file.thumbnail ?? file);
+  return (
+    <Pressable role="button" aria-label={inPlainOrder(file.name)} onLongPress={() => openMenu(message)}
+      onPress={() => onOpenFile ? onOpenFile(file) : openPicture(message, filesOf(message).indexOf(file))}
+      style={[layout.centre, size, { backgroundColor: colors.line }]}>
+      <Icon name={failed ? "alert" : "picture"} size={28} />
+      {!!uri && <Image source={{ uri }} onError={onError} style={layout.cover} />}
+    </Pressable>
+  );
+}
+
+export function OtherFiles({ message }: MessageProps): ReactElement {
+  const [pictures, { adapters }] = [picturesOf(message), useLook()];
+  return <>
+    {filesOf(message).map((file, at) => !pictures.includes(file) && (isVoiceNote(file) && file.url && adapters.play
+      ? <View key={at} style={styles.voiceNote}><VoiceNote file={file} /></View>
+      : <File key={at} message={message} file={file} />))}
+  </>;
+}
+
+/** The link of a sealed file leads to encrypted bytes, and a waiting file has none. */
+function File({ message, file }: MessageProps & { file: FileRef }): ReactElement {
+  const [chat, { colors }, { onOpenFile, openMenu }, openLink] = [useChat(), useLook(), useTimeline(), useOpenLink()];
+  const canOpen = !!file.url && (!!onOpenFile || !isFetched(chat, file));
+  const { progress, refused } = message.waiting ?? {};
+  const open = () => !canOpen ? openMenu(message) : onOpenFile ? onOpenFile(file) : openLink(chat.link(file.url!));
+  const icon = isVoiceNote(file) ? "mic" : file.type.startsWith("video/") ? "play"
+    : file.type.startsWith("image/") ? "picture" : "file";
+  return (
+    <Pressable role={canOpen ? "link" : "button"} onPress={open} onLongPress={() => openMenu(message)}
+      style={styles.file}>
+      <View style={[layout.centre, styles.fileIcon, { backgroundColor: colors.background }]}>
+        <Icon name={icon} tone="accent" />
+      </View>
+      <View style={layout.shrink}>
+        <Words size="medium" bold numberOfLines={2}>
+          {isVoiceNote(file) ? t("voiceNote") : inPlainOrder(file.name)}
+        </Words>
+        <Words size="small" tone="faint">
+          {progress && !refused ? `${t("uploading")} ${numeral(Math.floor(100 * progress))}%` : sizeOfFile(file)}
+        </Words>
+      </View>
+    </Pressable>
+  );
+}
+
+const styles = StyleSheet.create({
+  pictures: { flexDirection: "row", flexWrap: "wrap", gap },
+  voiceNote: { marginHorizontal: -4 },
+  file: { flexDirection: "row", alignItems: "center", gap: 10, paddingVertical: 3 },
+  fileIcon: { width: 42, height: 42, borderRadius: 12 },
+});

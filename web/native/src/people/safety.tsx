@@ -1,0 +1,98 @@
+// The menu items for reports, blocks, and what a moderator may do about an author.
+
+import { useState, type ReactElement } from "react";
+import { Pressable, StyleSheet, TextInput, View } from "react-native";
+
+import type { Reason } from "../../../client/src/index.js";
+import { deletedName, type ChatState, type Room } from "../../../client/src/internal.js";
+import { useLook } from "../look/look.js";
+import { duration, mayActOn, reportReasons, t } from "../shared.js";
+import { layout } from "../ui/controls.js";
+import { Confirm, mutePage, type Choose, type MenuItem, type Page } from "../ui/sheet.js";
+import { Words } from "../ui/words.js";
+
+type Send = (reason: Reason, text: string) => Promise<void>;
+
+const [hour, day] = [3600, 86_400];
+
+export function reportItem(subject: "reportMessage" | "reportRoom" | "reportPerson", send: Send, sealed = false):
+  MenuItem {
+  const disclosure = sealed ? `\n\n${t(subject === "reportMessage" ? "discloses_message" : "discloses_chat")}` : "";
+  return { icon: "alert", label: t(subject), opens: {
+    title: t(subject), text: t("reportLead") + disclosure, content: choose => <Report send={send} choose={choose} />,
+  } };
+}
+
+export function blockItem(state: ChatState, user: string): MenuItem | false {
+  const { chat, people } = state;
+  if (user === chat.user || user === deletedName)
+    return false;
+  return people.isBlocked(user) ? { icon: "check", label: t("unblock"), run: () => chat.changeContact(user, "unblock") }
+    : state.may("block") && {
+      icon: "hide", label: t("block"), danger: true, run: () => chat.changeContact(user, "block"),
+      success: t("error_blocked"),
+    };
+}
+
+export function moderationItems({ people }: ChatState, room: Room, author: string): NonNullable<Page["items"]> {
+  const mute = (muted_until: number | "forever") => room.conversation.changeMembers([author], { muted_until });
+  const name = people.nameOf(author);
+  return mayActOn(room, author) ? [
+    room.may("mute") && { icon: "mute", label: t("muteAuthor"), opens: mutePage(name, mute, t("authorMuted")) },
+    room.may("ban") && { icon: "ban", label: t("banAuthor"), danger: true, opens: {
+      title: t("banWhom", name), content: choose => <Ban room={room} user={author} choose={choose} />,
+    } },
+  ] : [];
+}
+
+function Report({ send, choose }: { send: Send; choose: Choose }): ReactElement {
+  const { colors, isRtl } = useLook();
+  const [[reason, setReason], [text, setText]] = [useState<Reason>(), useState("")];
+  return <>
+    <Choice label={t("reason")} value={reason} onChange={setReason}
+      options={reportReasons.map(each => [each, t(`reason_${each}`)])} />
+    <TextInput multiline maxLength={300} aria-label={t("reportText")} placeholder={t("reportText")}
+      placeholderTextColor={colors.faint} value={text} onChangeText={setText}
+      style={[styles.field, { color: colors.text, backgroundColor: colors.surface },
+        !text && { textAlign: isRtl ? "right" : "left" }]} />
+    <Confirm choose={choose} disabled={!reason}
+      item={{ label: t("sendReport"), run: () => send(reason!, text.trim()), success: t("reported") }} />
+  </>;
+}
+
+function Ban({ room, user, choose }: { room: Room; user: string; choose: Choose }): ReactElement {
+  const [[seconds, setSeconds], [wipe, setWipe]] = [useState(0), useState(0)];
+  const periods = (zero: string) => [0, hour, day, 7 * day].map((x): [number, string] => [x, x ? duration(x) : zero]);
+  const run = () => room.conversation.expel([user], { until: seconds && room.chat.now() + seconds * 1e6, wipe });
+  return <>
+    <Choice label={t("banFor")} value={seconds} onChange={setSeconds} options={periods(t("forEver"))} />
+    <Choice label={t("wipe")} value={wipe} onChange={setWipe} options={periods(t("nothing"))} />
+    <Confirm choose={choose} item={{ label: t("ban"), danger: true, run, success: t("banned") }} />
+  </>;
+}
+
+function Choice<Value>({ label, value, options, onChange }:
+  { label: string; value: Value | undefined; options: [Value, string][]; onChange: (value: Value) => void }) {
+  const { colors } = useLook();
+  return (
+    <View role="radiogroup" aria-label={label} style={styles.choice}>
+      <Words size="small" bold tone="faint">{label}</Words>
+      <View style={styles.options}>
+        {options.map(([each, text]) => (
+          <Pressable key={text} role="radio" aria-checked={each === value} onPress={() => onChange(each)} hitSlop={4}
+            style={[layout.centre, styles.option, { backgroundColor: colors[each === value ? "accent" : "surface"] }]}>
+            <Words size="medium" tone={each === value ? "onAccent" : "text"}>{text}</Words>
+          </Pressable>
+        ))}
+      </View>
+    </View>
+  );
+}
+
+const styles = StyleSheet.create({
+  choice: { gap: 8, paddingHorizontal: 20, paddingVertical: 10 },
+  options: { flexDirection: "row", flexWrap: "wrap", gap: 8 },
+  option: { minHeight: 38, paddingHorizontal: 14, borderRadius: 19 },
+  field: { minHeight: 72, marginHorizontal: 20, marginTop: 4, padding: 12, borderRadius: 14, fontSize: 16,
+    textAlignVertical: "top" },
+});
