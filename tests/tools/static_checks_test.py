@@ -52,6 +52,14 @@ class Cache(unittest.TestCase):
             self.passes("echo good >source")
         self.assertEqual(self.runs.read_text(), "xx")
 
+    def test_the_end_of_the_log_names_a_failure_and_its_cause(self):
+        def check(name, script):
+            return cached_checks.Check(name, ["sh", "-c", script], lambda: "")
+        later = [check(f"later-{i}", "true") for i in range(20)]
+        self.assertFalse(cached_checks.run([check("first", "echo the cause; false"), *later]))
+        self.assertEqual(self.output.getvalue().splitlines()[-3:-1],
+                         ["check: first failed; its output ends with", "the cause"])
+
     def test_the_time_limit_stops_a_check_and_the_next_run_repeats_it(self):
         script = "grep -q xx runs || tail -f /dev/null"
         self.assertTrue(self.passes(script, lambda: self.runs.read_text() == "x"))

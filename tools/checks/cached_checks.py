@@ -18,6 +18,7 @@ from ctest import ROOT
 
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache",
                      "parley/checks")
+LINES_OF_FAILURE = 25
 POLL_SECONDS = 0.1
 CLEANUP_SECONDS = 20  # Between SIGTERM and SIGKILL.
 
@@ -33,6 +34,11 @@ class Outcome(enum.Enum):
     CACHED = "cached"
     FAILED = "failed"
     UNCHECKED = "unchecked"
+
+
+class Result(NamedTuple):
+    outcome: Outcome
+    output: str = ""  # Of a check that has failed.
 
 
 def digest(paths: Iterable[pathlib.Path], *settings: str) -> str:
@@ -76,7 +82,7 @@ def end_session(session: int) -> None:
         time.sleep(POLL_SECONDS)
 
 
-def execute(check: Check, must_stop: Callable[[], bool]) -> Outcome:
+def execute(check: Check, must_stop: Callable[[], bool]) -> Result:
     begun = time.monotonic()
     with (tempfile.TemporaryFile("w+", errors="replace") as output,
           subprocess.Popen(check.command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output,
@@ -84,30 +90,43 @@ def execute(check: Check, must_stop: Callable[[], bool]) -> Outcome:
         try:
             while process.poll() is None:
                 if must_stop():
-                    return Outcome.UNCHECKED
+                    return Result(Outcome.UNCHECKED)
                 time.sleep(POLL_SECONDS)
         finally:
             end_session(process.pid)
         if process.returncode != 0:
             output.seek(0)
-            print(f"{output.read()}check: {check.name} FAILED")
-            return Outcome.FAILED
+            text = output.read()
+            print(f"{text}check: {check.name} FAILED")
+            return Result(Outcome.FAILED, text)
     print(f"check: {check.name} passed in {time.monotonic() - begun:.0f} s")
-    return Outcome.PASSED
+    return Result(Outcome.PASSED)
 
 
-def run_one(check: Check, must_stop: Callable[[], bool]) -> Outcome:
+def run_one(check: Check, must_stop: Callable[[], bool]) -> Result:
     inputs = check.inputs()
     record = CACHE / check.name / digest([], inputs, *check.command)
     if record.exists():
-        return Outcome.CACHED
+        return Result(Outcome.CACHED)
     if must_stop():
-        return Outcome.UNCHECKED
-    outcome = execute(check, must_stop)
-    if outcome is Outcome.PASSED and check.inputs() == inputs:  # No file was edited meanwhile.
+        return Result(Outcome.UNCHECKED)
+    result = execute(check, must_stop)
+    if result.outcome is Outcome.PASSED and check.inputs() == inputs:  # No file has changed.
         record.parent.mkdir(parents=True, exist_ok=True)
         record.touch()
-    return outcome
+    return result
+
+
+def summarize(checks: Sequence[Check], results: Sequence[Result]) -> None:
+    """Prints the failures last, because a CI server may keep only the end of the log."""
+    outcomes = [x.outcome for x in results]
+    if unchecked := [x.name for x, its in zip(checks, outcomes) if its is Outcome.UNCHECKED]:
+        print(f"check: out of time; the next run checks {unchecked[0]} first")
+    for check, result in zip(checks, results):
+        if result.outcome is Outcome.FAILED:
+            print(f"check: {check.name} failed; its output ends with")
+            print(*result.output.splitlines()[-LINES_OF_FAILURE:], sep="\n")
+    print("check: static checks", ", ".join(f"{x.value}: {outcomes.count(x)}" for x in Outcome))
 
 
 def run(checks: Sequence[Check], is_out_of_time: Callable[[], bool] = lambda: False) -> bool:
@@ -119,11 +138,8 @@ def run(checks: Sequence[Check], is_out_of_time: Callable[[], bool] = lambda: Fa
 
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         try:
-            outcomes = list(pool.map(lambda x: run_one(x, must_stop), checks))
+            results = list(pool.map(lambda x: run_one(x, must_stop), checks))
         finally:
             interrupted.set()
-    for check, outcome in zip(checks, outcomes):
-        if outcome is Outcome.UNCHECKED:
-            print(f"check: out of time; the next run checks {check.name}")
-    print("check: static checks", ", ".join(f"{x.value}: {outcomes.count(x)}" for x in Outcome))
-    return Outcome.FAILED not in outcomes
+    summarize(checks, results)
+    return all(x.outcome is not Outcome.FAILED for x in results)
