@@ -13,6 +13,8 @@
 # A group that fails leaves its output and its nodes' logs in build/campaigns.
 set -eu
 cd "$(dirname "$0")/../.."
+# shellcheck source=tools/checks/toolchains.sh
+. tools/checks/toolchains.sh
 export PARLEY_FIRST_SEED="${FIRST:-$(date +%Y%m%d)}"
 lives=5000   # Of each kind, in a simulation.
 rounds=20    # With real processes.
