@@ -58,7 +58,7 @@ class Cache(unittest.TestCase):
         later = [check(f"later-{i}", "true") for i in range(20)]
         self.assertFalse(cached_checks.run([check("first", "echo the cause; false"), *later]))
         self.assertEqual(self.output.getvalue().splitlines()[-3:-1],
-                         ["check: first failed; its output ends with", "the cause"])
+                         ["the cause", "check: first FAILED"])
 
     def test_the_time_limit_stops_a_check_and_the_next_run_repeats_it(self):
         script = "grep -q xx runs || tail -f /dev/null"

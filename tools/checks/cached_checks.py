@@ -18,7 +18,6 @@ from ctest import ROOT
 
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache",
                      "parley/checks")
-LINES_OF_FAILURE = 25
 POLL_SECONDS = 0.1
 CLEANUP_SECONDS = 20  # Between SIGTERM and SIGKILL.
 
@@ -96,9 +95,8 @@ def execute(check: Check, must_stop: Callable[[], bool]) -> Result:
             end_session(process.pid)
         if process.returncode != 0:
             output.seek(0)
-            text = output.read()
-            print(f"{text}check: {check.name} FAILED")
-            return Result(Outcome.FAILED, text)
+            print(f"check: {check.name} FAILED; its output follows the last check")
+            return Result(Outcome.FAILED, output.read())
     print(f"check: {check.name} passed in {time.monotonic() - begun:.0f} s")
     return Result(Outcome.PASSED)
 
@@ -124,8 +122,7 @@ def summarize(checks: Sequence[Check], results: Sequence[Result]) -> None:
         print(f"check: out of time; the next run checks {unchecked[0]} first")
     for check, result in zip(checks, results):
         if result.outcome is Outcome.FAILED:
-            print(f"check: {check.name} failed; its output ends with")
-            print(*result.output.splitlines()[-LINES_OF_FAILURE:], sep="\n")
+            print(f"{result.output}check: {check.name} FAILED")
     print("check: static checks", ", ".join(f"{x.value}: {outcomes.count(x)}" for x in Outcome))
 
 

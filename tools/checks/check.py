@@ -25,6 +25,7 @@ INSTALLERS = ("web/test/install.sh && web/openapi/test/install.sh && web/openapi
               " && tests/node/push/install.sh && tools/sdk/python/install.sh"
               " && tools/manual/install.sh")
 SLOWEST = 20
+LINES_OF_FAILURE = 25
 CI_MINUTES = 75  # The static checks stop then, well before CI's limit of 90.
 
 phases: dict[str, float] = {}
@@ -115,7 +116,7 @@ def run_tests(*options: str) -> None:
         for x in results:
             if x.failure:
                 print(f"check: {x.name} failed; its output ends with")
-                print(*x.failure.splitlines()[-cached_checks.LINES_OF_FAILURE:], sep="\n")
+                print(*x.failure.splitlines()[-LINES_OF_FAILURE:], sep="\n")
 
 
 def check_one(name: str, arguments: list[str]) -> None:
