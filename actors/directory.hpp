@@ -284,7 +284,6 @@ struct directory : core::session_commons {
 
   /// How many new people a user may reach in a day.
   stranger_rules strangers;
-  bool search_prefixes = false;
 
   /// Who may write to whom in direct chats.
   parley::writing writing = parley::writing::anyone;

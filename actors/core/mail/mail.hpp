@@ -63,6 +63,8 @@ inline constexpr std::string_view reaches_no_strangers =
 inline constexpr std::string_view search_is_off =
   "a search for words needs --search, or 'search' in the app's settings";
 
+inline constexpr std::string_view prefixes_are_off = "'prefix' needs --search-prefixes";
+
 /// The refusal for a commit without `readers` in a room of more than limits::early_sealed_members.
 inline constexpr std::string_view upgrade_for_large_rooms =
   "this app cannot change the keys of a sealed room with more than 50 members; upgrade it";

@@ -243,9 +243,12 @@ complaint session::check(const request& x) const {
 }
 
 complaint session::check_wide(const wire::client_body& x) const {
-  if (auto search = std::get_if<wire::search_all>(&x);
-      search && !search->text.empty() && !node_.has_search())
-    return {ec::unsupported, std::string{search_is_off}};
+  if (auto search = std::get_if<wire::search_all>(&x); search && !search->text.empty()) {
+    if (!node_.has_search())
+      return {ec::unsupported, std::string{search_is_off}};
+    if (search->prefix && !node_.search_prefixes)
+      return {ec::unsupported, std::string{prefixes_are_off}};
+  }
   return wide_.size() < limits::wide_requests_open ? ec::none : ec::no_credit;
 }
 

@@ -86,12 +86,13 @@ struct session_commons {
   parley::meters meters;
 
   // What the operator wants.
-  bool search = false;        ///< Messages can be searched.
-  bool notices = false;       ///< There is a feed of members who were away.
-  bool sealing = false;       ///< Users may seal conversations.
-  bool registrations = true;  ///< Else accounts come with their first JSON Web Token.
-  bool jwt_ids = false;       ///< The subjects of these are an app's ids, and no names.
-  bool keep_addresses = true; ///< From which devices logged in.
+  bool search = false;          ///< Messages can be searched.
+  bool search_prefixes = false; ///< Also by the beginnings of their words.
+  bool notices = false;         ///< There is a feed of members who were away.
+  bool sealing = false;         ///< Users may seal conversations.
+  bool registrations = true;    ///< Else accounts come with their first JSON Web Token.
+  bool jwt_ids = false;         ///< The subjects of these are an app's ids, and no names.
+  bool keep_addresses = true;   ///< From which devices logged in.
   core::reserved_names reserved_names;
   core::user_rates user_rates; ///< How much each user may ask for.
 };

@@ -150,12 +150,9 @@ struct prober : std::enable_shared_from_this<prober> {
       return select();
     auto most = is_paged() ? limits::conversations_asked : SIZE_MAX;
     auto each = found.results.size() / places.size();
-    auto search = std::get_if<wire::search_all>(&request.what.body);
-    auto asks_first = search != nullptr && search->prefix; // It refuses if prefixes are off.
     size_t i = 0;
     for (; i < places.size() && cursor.open.size() < most; ++i)
-      if ((i == 0 && asks_first)
-          || what.may_have_hit(std::span{found.results}.subspan(i * each, each)))
+      if (what.may_have_hit(std::span{found.results}.subspan(i * each, each)))
         cursor.open.push_back({places[i].id, 0});
     cursor.after = i < places.size() ? places[i - 1] : end;
     cursor.after.active != 0 && !is_paged() ? select() : answer();

@@ -72,7 +72,7 @@ void search_requests::decide(const waiting_request& x, const wire::search& body)
   if (!room_.rules.search)
     return log_.refuse(x, ec::unsupported, search_is_off);
   if (body.prefix && !room_.rules.search_prefixes)
-    return log_.refuse(x, ec::unsupported, "'prefix' needs --search-prefixes");
+    return log_.refuse(x, ec::unsupported, prefixes_are_off);
   search_query wanted{body.text, body.prefix};
   if (wanted.terms().empty()) {
     room_.out->count(ec::bad_text, x.from->tenant, room_.now);
