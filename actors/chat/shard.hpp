@@ -78,7 +78,7 @@ struct shard_state {
   void forward(Mails& x) {
     core->forward(x);
     say_who_is_awake();
-    if (core->has_deadline_of_mail())
+    if (core->may_have_new_deadline())
       arm_timer();
   }
 

@@ -363,8 +363,8 @@ public:
                      next_sweep(), profiles_.next_deadline()});
   }
 
-  /// Returns true if mail that was forwarded may have changed next_deadline().
-  bool has_deadline_of_mail() const noexcept {
+  /// Returns false if forward() cannot have changed next_deadline(), which is costly to compute.
+  bool may_have_new_deadline() const noexcept {
     return !route_.leading() || profiles_.next_deadline() != never;
   }
 
