@@ -228,6 +228,25 @@ class ShortTokens(App):
             self.does(self.key, f"PUT users/{ada.id}", {"locked": locked})
         wait_for(lambda: [self.node.ask("GET", x).status for x in urls] == [401] * 3)
 
+    def test_a_logout_ends_only_the_tickets_of_its_own_device(self) -> None:
+        def link_of(token: str) -> str:
+            page = self.stream(token).ask("history", conversation=room)["history"]
+            return str(page["messages"][-1]["file"]["url"])
+        ada, bob = self.user(), self.user()
+        room = self.managed_room(ada, bob)
+        self.send_file(bob.token, room, b"bytes")
+        laptop = self.issue(ada.id, device="laptop")
+        ended = link_of(laptop)
+        kept = [link_of(self.issue(ada.id, device="phone")), link_of(self.issue(ada.id))]
+        self.does(laptop, "DELETE sessions/current")
+        for _ in range(2):  # The next token has another key.
+            self.assertEqual(self.node.ask("GET", ended).status, 401)
+            self.assertEqual([self.node.ask("GET", x).bytes for x in kept], [b"bytes"] * 2)
+            self.issue(ada.id)
+        for locked in (True, False):
+            self.does(self.key, f"PUT users/{ada.id}", {"locked": locked})
+        wait_for(lambda: [self.node.ask("GET", x).status for x in kept] == [401] * 2)
+
 
 if __name__ == "__main__":
     unittest.main()

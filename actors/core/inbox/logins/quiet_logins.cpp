@@ -144,7 +144,8 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
   auto known = state_.known_device(body.device);
   auto is_of_token = [&](const std::string& hash) {
     auto own = ticket_key_of(hash);
-    return holds_for(own) || (known->derives_ticket_key && is_made_with(own));
+    return holds_for(own) || (known->derives_ticket_key && is_made_with(own))
+           || holds_for(earlier_ticket_key(*known));
   };
   auto hashes =
     known != nullptr ? token_hashes_of(*state_.account, *known) : std::vector<std::string>{};

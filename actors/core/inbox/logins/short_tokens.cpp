@@ -42,6 +42,12 @@ std::optional<short_token_claim> read_signed_with(const token_keys& keys, std::s
   return keys.accepts(key, now, has_signed) ? std::optional{claim} : std::nullopt;
 }
 
+std::string ticket_key_under(std::string_view token_key, device_id device) {
+  if (token_key.empty())
+    return {};
+  return derive_secret(token_key, "tickets of device " + std::to_string(device.value));
+}
+
 } // namespace
 
 short_token_claim short_token_claim::of(device_id device, time_us expires) noexcept {
@@ -68,9 +74,11 @@ bool was_ended_by_other_device(const token_keys& keys, const record::account& ac
 }
 
 std::string short_ticket_key(const record::account& account, device_id device) {
-  if (account.token_key.empty())
-    return {};
-  return derive_secret(account.token_key, "tickets of device " + std::to_string(device.value));
+  return ticket_key_under(account.token_key, device);
+}
+
+std::string earlier_ticket_key(const record::device& x) {
+  return ticket_key_under(x.ended_token_key, x.id);
 }
 
 } // namespace parley::core

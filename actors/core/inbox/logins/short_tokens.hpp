@@ -38,6 +38,10 @@ bool was_ended_by_other_device(const token_keys& keys, const record::account& ac
 /// an empty text if the account has no key.
 std::string short_ticket_key(const record::account& account, device_id device);
 
+/// Returns the device's key of tickets from before another device's logout, or an empty text. It is
+/// valid until the device's next login, so that the links on an open connection keep working.
+std::string earlier_ticket_key(const record::device& x);
+
 /// Ends all short tokens and their tickets, once the account is written.
 inline void end_short_tokens(record::account& account) noexcept {
   account.token_key.clear();
@@ -45,7 +49,8 @@ inline void end_short_tokens(record::account& account) noexcept {
     x.ended_token_key.clear();
 }
 
-/// The same at a logout. The remaining devices can then be told that they are still logged in.
+/// Ends all short tokens at a logout. The remaining devices keep their tickets, and can be told
+/// that they are still logged in.
 inline void end_short_tokens_at_logout(record::account& account) {
   for (auto& x : account.devices)
     if (x.ended_token_key.empty())
