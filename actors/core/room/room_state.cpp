@@ -212,9 +212,12 @@ complaint room_state::allows_writing(const origin& who) const {
            : wrong;
 }
 
-void room_state::apply_defaults(bool with_directory) {
+void room_state::apply_defaults(bool by_backend, bool with_directory) {
   auto& defaults = app_of(settings);
-  if (conversation->type.empty())
+  auto usual = type_named(defaults.room_type);
+  auto members = usual != nullptr ? listed_role(wire::room_role::member, {}, *usual) : nullptr;
+  auto may_leave = members == nullptr || (members->can & set_of(permission::leave)) != 0;
+  if (conversation->type.empty() && (by_backend || may_leave))
     conversation->type = defaults.room_type;
   if (conversation->directory.empty() && with_directory)
     conversation->directory = defaults.directory_in(tenant);

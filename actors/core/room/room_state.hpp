@@ -262,8 +262,9 @@ struct room_state {
            || app_policy.words() != nullptr;
   }
 
-  /// Gives a new room the app's default type and directory, unless it has its own.
-  void apply_defaults(bool with_directory);
+  /// Gives a new room the app's default type and directory, unless it has its own. A user's room
+  /// gets no type that its members cannot leave, because the user could trap others in it.
+  void apply_defaults(bool by_backend, bool with_directory);
 
   /// Applies both to a text that may have `most` bytes, and notes what is `flagged`.
   judged_text judge(const origin& who, std::string_view text, size_t most);

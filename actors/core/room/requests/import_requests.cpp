@@ -392,7 +392,7 @@ void import_requests::begin(const origin& from, const wire::import_batch& body) 
   made.newcomers = head.newcomers;
   made.sealable = head.sealable;
   made.type = head.type;
-  room_.apply_defaults(true);
+  room_.apply_defaults(true, true);
   made.orphaned = head.orphaned ? record::orphaned_before_import : 0;
   made.imports_inviters = head.inviters != wire::imported_inviters::usual;
   if (made.imports_inviters)

@@ -111,7 +111,8 @@ void member_requests::decide(const waiting_request& x, const wire::create_room& 
   room_.conversation->directory = body.directory;
   room_.conversation->sealable = body.sealable;
   room_.conversation->type = body.type;
-  room_.apply_defaults(x.from->is_service() || checks_.of(x.from->user).in_default_directory);
+  room_.apply_defaults(x.from->is_trusted(),
+                       x.from->is_service() || checks_.of(x.from->user).in_default_directory);
   if (body.sealed) // This epoch has no commit and is stale, so the first writer begins a group.
     room_.conversation->sealing = {.epoch = static_cast<uint64_t>(room_.now.wall),
                                    .switched = true};
