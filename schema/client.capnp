@@ -1202,7 +1202,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Suspends a tenant, and deletes it after some days. A repeat keeps the date.
     cancelTenantDeletion @134 :TenantRequest $answer("tenant");
     # Cancels a scheduled deletion. The tenant gets back the state that it had before.
-    deactivateUser @135 :ActivationRequest $answer("user");
+    deactivateUser @135 :DeactivationRequest $answer("user");
     # Keeps a user out, stops their notifications, and frees their seat in the tenant.
     reactivateUser @136 :ActivationRequest $answer("user");
     # Lets a deactivated user in again, if the tenant has a free seat.
@@ -1277,6 +1277,13 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
 
   struct ActivationRequest {
     name @0 :Text $required $form("name");
+  }
+
+  struct DeactivationRequest {
+    name @0 :Text $required $form("name");
+    logOut @1 :Bool $optional;
+    # Also logs out all devices of the user, which then delete their caches. This works for a user
+    # who is deactivated already.
   }
 
   struct AuditRequest {
@@ -1916,7 +1923,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # The user moderates all watchable rooms of their tenant, or without a tenant those that have
     # none.
     avatarFromUser @11 :Bool $optional;
-    # The user chose this avatar, so the profile does not get `avatarTrusted`.
+    # The user chose this avatar, so the profile does not get `avatarTrusted`. An avatar that is
+    # unchanged keeps its trust, unless the request has this field.
 
     struct Changes $json("UserChanges") {
       # The fields of the account that the request changes. The other fields stay as they are.
@@ -1927,6 +1935,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
       directory @4 :Bool $optional;
       rights @5 :Bool $optional;
       moderator @6 :Bool $optional;
+      avatarFromUser @7 :Bool $optional;
     }
   }
 

@@ -1028,6 +1028,7 @@ struct user_changes {
   bool directory = false;
   bool rights = false;
   bool moderator = false;
+  bool avatar_from_user = false;
 };
 
 struct put_user {
@@ -1604,9 +1605,12 @@ struct cancel_tenant_deletion : get_tenant {};
 
 struct deactivate_user {
   std::string_view name;
+  bool log_out = false;
 };
 
-struct reactivate_user : deactivate_user {};
+struct reactivate_user {
+  std::string_view name;
+};
 
 struct list_audit_records {
   std::string_view tenant{}; ///< Empty: that of the request, or else all.

@@ -518,7 +518,7 @@ struct babbler : client_fixture {
       case 122:
         return wire::deactivate_user{one_of(names)};
       case 123:
-        return wire::reactivate_user{{one_of(names)}};
+        return wire::reactivate_user{one_of(names)};
       case 124:
         return wire::list_audit_records{
           .since = static_cast<time_us>(number()), .page = one_of(texts), .user = one_of(names)};

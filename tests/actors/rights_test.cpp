@@ -291,7 +291,7 @@ const std::vector<probe> probes{
   plain(wire::schedule_tenant_deletion{"school", 30}),
   plain(wire::cancel_tenant_deletion{{"school"}}),
   plain(wire::deactivate_user{"kit"}),
-  plain(wire::reactivate_user{{"kit"}}),
+  plain(wire::reactivate_user{"kit"}),
   plain(wire::list_audit_records{}),
   {[](auto at) { return wire::watch{at.room}; }},
   plain(wire::unwatch{{{7, 7}}}),

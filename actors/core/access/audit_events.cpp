@@ -99,6 +99,12 @@ struct audit_target {
     add("after_days", std::to_string(x.after_days));
   }
 
+  void operator()(const wire::deactivate_user& x) const {
+    name_user(x.name);
+    if (x.log_out)
+      add_flag("log_out", true);
+  }
+
   void operator()(const wire::put_quotas& x) const {
     name_tenant(x.tenant);
     add("max_users", std::to_string(x.quotas.users));

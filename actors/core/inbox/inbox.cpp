@@ -4,6 +4,7 @@
 #include "actors/core/base/earliest.hpp"
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/inbox/list/list_needs.hpp"
+#include "actors/core/inbox/people/profile_pushes.hpp"
 #include "actors/core/jobs/disk_policy.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -49,7 +50,7 @@ inbox::inbox(user_id id, writer_id writer, uint64_t epoch)
           welcome(x, std::move(caller), known, std::move(token), std::move(resume));
         }),
       profile_(state_, io_, presence_), limits_(state_, io_, presence_), unlisted_(state_, io_),
-      app_users_(state_, io_, [this](auto& which, ec why) { disconnect(which, why); }) {
+      app_users_(state_, io_, devices_, [this](auto& which, ec why) { disconnect(which, why); }) {
   // nop
 }
 
@@ -92,6 +93,7 @@ void inbox::start(moment now, actions& out) {
     if (state_.account) {
       state_.listed.load(state_.id, *state_.account);
       state_.cataloged = catalog::entries{*state_.account};
+      state_.note_profile();
     }
     if (reads_settings_)
       take_settings_row(x.results[3], state_.settings, *state_.out);
@@ -166,6 +168,10 @@ void inbox::go_on() {
     rare_->jobs.go_on();
   if (!loaded_ || failed() || state_.is_being_deleted)
     return;
+  if (state_.has_new_profile) [[unlikely]] {
+    state_.has_new_profile = false;
+    io_.commit({}, [this] { announce_profile_change(state_); });
+  }
   member_.meter_activity();
   heads_.go_on();
   pushes_.go_on();

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/inbox.hpp"
 #include "actors/core/inbox/logins/credentials.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
+#include "actors/core/inbox/people/profile_pushes.hpp"
 #include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/limits/delivery.hpp"
@@ -261,11 +262,17 @@ void inbox::on(const pulse& x) {
   else if (sessions_.is_note_due())
     cursors_.write(); // The user is there and does nothing.
   tell_of_rights(state_);
+  if (auto device = state_.device_of(x.from->session))
+    push_outdated_profiles(state_, io_, *device);
 }
 
 void inbox::on(const changed_profiles& x) {
-  if (!failed())
-    push_changed_profiles(state_, io_, x);
+  if (failed())
+    return;
+  for (auto& to : state_.devices) {
+    to.profiles.mark_outdated(x);
+    push_outdated_profiles(state_, io_, to);
+  }
 }
 
 void inbox::on(const reachable& x) {

@@ -4,6 +4,8 @@
 #include "schema/tenants.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <utility>
 
 namespace parley::core {
 
@@ -93,8 +95,18 @@ effect inbox_state::account_row() {
   listed.follow(id, *account, format, result);
   cataloged.update(id, catalog::entries{*account}, format, result);
   meter_account(result);
+  note_profile();
   result.put(keys::account(id), record::encode(*account));
   return result;
+}
+
+void inbox_state::note_profile() {
+  auto& shown = account->profile;
+  std::hash<std::string> hash;
+  auto flags = (shown.avatar_trusted ? 2U : 0U) | (is_open() ? 4U : 0U) | 1U;
+  auto latest = (hash(shown.display_name) * 31 + hash(shown.avatar)) << 3 | flags;
+  if (auto earlier = std::exchange(profile_hash, latest); earlier != 0 && earlier != latest)
+    has_new_profile = true;
 }
 
 void inbox_state::meter_account(effect& to) {

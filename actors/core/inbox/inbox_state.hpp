@@ -25,6 +25,8 @@ struct inbox_state : writer_state {
   bool is_being_deleted = false; ///< With its tenant. It takes no event any more.
   bool is_behind = false;        ///< Its shard is, so acknowledgements may be late.
   bool has_logged_in = false;    ///< For requests only, in this step.
+  bool has_new_profile = false;  ///< It was written in this step, and is not announced yet.
+  size_t profile_hash = 0;       ///< Of the profile that was last loaded or written; 0 without one.
   std::vector<online_device> devices;
   conversation_list list;
   list_places places; ///< How many conversations there may be.
@@ -92,6 +94,9 @@ struct inbox_state : writer_state {
 
   /// The account as it is to be written, with its rows in a directory.
   effect account_row();
+
+  /// Sets `has_new_profile` if the account's profile has changed, or the account was closed.
+  void note_profile();
 
   /// Adds the account to its tenant's users, or takes it out, unless that was done. The account's
   /// row must follow in the same append.

@@ -358,7 +358,7 @@ struct body_check {
 
   template <class T>
     requires std::same_as<T, wire::export_user> || std::derived_from<T, wire::erase_account>
-             || std::derived_from<T, wire::deactivate_user>
+             || std::same_as<T, wire::deactivate_user> || std::same_as<T, wire::reactivate_user>
   complaint operator()(const T& x) const {
     return normalize_name(x.name) ? ec::none : ec::bad_name;
   }

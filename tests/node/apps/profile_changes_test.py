@@ -114,6 +114,14 @@ class Avatars(App):
     def test_a_backend_can_pass_on_an_avatar_that_the_user_chose(self) -> None:
         self.assertFalse(self.is_trusted(self.user(avatar=FACE, avatar_from_user=True)))
 
+    def test_a_backend_that_writes_a_profile_back_does_not_vouch_for_its_avatar(self) -> None:
+        bob = self.user()
+        self.does(bob.token, "PATCH me", {"avatar": FACE})
+        for stated, trusted in (({}, False), ({"avatar_from_user": False}, True), ({}, True),
+                                ({"avatar_from_user": True}, False)):
+            self.does(self.key, f"PUT users/{bob.id}", {"avatar": FACE, **stated})
+            self.assertEqual(self.is_trusted(bob), trusted, stated)
+
     def test_a_user_cannot_claim_the_trust(self) -> None:
         bob = self.user()
         self.ask(bob.token, "PATCH me", {"avatar": FACE, "avatar_trusted": True})

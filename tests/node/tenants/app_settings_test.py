@@ -83,7 +83,8 @@ class OverTheApi(Settings):
     def test_the_stricter_option_of_a_node_wins(self):
         self.node = self.enterContext(Node("--confine", "--search"))
         self.key = Key(add_key(self.node, *ALL_SCOPES))
-        self.put(registration="open", search=False)
+        self.put(registration="open", search=False, directory="team")
+        self.assertIsNone(self.directory_of(self.user()))
         self.refused("forbidden", "", "POST users", STRANGER)
         self.does(self.user().token, "POST search", {"text": "word"})
 
@@ -122,6 +123,13 @@ class OverTheApi(Settings):
                                (self.room_of(stranger, access="open"), (usual, None))):
             self.assertEqual(self.defaults_of(room), expected)
         self.assertEqual(self.defaults_of(self.room_in(north), north), (usual, None))
+
+    def test_a_users_room_gets_no_default_type_that_members_cannot_leave(self):
+        self.does(self.key, "PUT room-types/ticket", {"preset": "support"})
+        self.put(room_type="ticket")
+        ada, bob = self.user(), self.user()
+        self.does(bob.token, f"DELETE rooms/{self.room_of(ada, bob)}/members/me")
+        self.assertEqual(self.defaults_of(self.room_in(self.key)), ("ticket", None))
 
     def test_the_default_type_must_exist_and_cannot_be_deleted(self):
         self.assertIn("'nothing'",

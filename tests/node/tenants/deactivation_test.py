@@ -64,6 +64,22 @@ class Access(Activation):
         self.assertEqual(self.ask(short, "GET me").status, 401)
         self.does(self.short_token("ada"), "GET me")
 
+    def test_devices_are_logged_out_with_the_deactivation_or_after_it(self):
+        for is_later in False, True:
+            ada = self.user()
+            stream = self.stream(ada.token)
+            if is_later:
+                self.deactivate(self.key, ada.id)
+            self.does(self.key, f"POST users/{ada.id}/deactivate", {"log_out": True})
+            self.assertEqual(stream.end(), "locked" if is_later else "revoked")
+            self.restart()
+            self.assertIn(ada.name, self.deactivated(self.key))
+            self.assertEqual(self.log_in(ada.token, "login")[1]["error"]["code"],
+                             "wrong_credentials")
+            self.reactivate(self.key, ada.id)
+            self.refused("wrong_credentials", ada.token, "GET me")
+        self.assertEqual(str(self.records()).count("log_out=true"), 2)
+
     def test_no_token_is_issued(self):
         ada = self.user()
         self.deactivate(self.key, ada.id)

@@ -1,6 +1,6 @@
 #include "actors/core/inbox/delivery/delivery.hpp"
 
-#include "actors/core/inbox/people/finder.hpp"
+#include "actors/core/inbox/people/profile_pushes.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "schema/assertion.hpp"
 #include "schema/backoff.hpp"
@@ -274,6 +274,8 @@ void delivery::decide(const waiting_request& x, const wire::ack& body) {
   go_back(*from, from->window.take_lost(limits::resend_after));
   catch_up(*from);
   people_.show_unsaid(*from);
+  if (from->profiles.has_outdated()) [[unlikely]]
+    push_outdated_profiles(state_, io_, *from);
 }
 
 bool delivery::acknowledge(online_device& to, const wire::cursor& at) {

@@ -4,7 +4,7 @@
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
-#include "actors/core/inbox/people/finder.hpp"
+#include "actors/core/inbox/people/profile_pushes.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/jobs/orders.hpp"
 #include "actors/core/jobs/steps.hpp"
@@ -100,11 +100,8 @@ void account_closing::execute(const command& order, const close_for_good&) {
 
 void account_closing::close(const std::function<void(effect)>& write) {
   auto& account = *state_.account;
-  std::vector<device_id> all;
-  for (auto& known : account.devices) {
-    all.push_back(known.id);
+  for (auto& known : account.devices)
     known.label.clear(); // Of the events that follow.
-  }
   facts about;
   if (auto id = app_id_of(account); !id.empty())
     about.push_back({"id", std::string{id}});
@@ -122,16 +119,14 @@ void account_closing::close(const std::function<void(effect)>& write) {
   change.erase(keys::user_keys(state_.id));
   empty_vault(state_, change);
   state_.meter_account(change);
+  state_.note_profile();
   auto tell = put_outbox(state_, {reminder}, change);
-  auto rest = devices_.forget(all);
+  auto rest = devices_.forget_all();
   for (auto& x : rest.rows)
     change.put(x.key, std::move(x.value));
   io_.tell_webhooks(event_type::user_deleted, std::move(about));
   write(std::move(change));
-  io_.commit({}, [this, tell] {
-    tell();
-    announce_profile_change(state_);
-  });
+  io_.commit({}, tell);
 }
 
 void account_closing::on(const closing_due& x) {

@@ -1,7 +1,6 @@
 #include "actors/core/inbox/erasing/erasing.hpp"
 
 #include "actors/core/inbox/list/list_store.hpp"
-#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/jobs/orders.hpp"
 #include "actors/core/jobs/steps.hpp"
 #include "schema/avatar.hpp"
@@ -69,8 +68,6 @@ void erasing::execute(const command& order, const erase_user& x) {
     state_.account->data.clear();
   }
   io_.commit(io_.audited(order, state_.account_row()), [this, begin, is_all = x.since == 0] {
-    if (is_all)
-      announce_profile_change(state_);
     is_all ? contacts_.forget_remarks(begin) : contacts_.when_known(begin);
   });
 }
@@ -100,7 +97,7 @@ void erasing::on(const wipe_order& x) {
     state_.account->profile.set_avatar({}, false);
     auto change = state_.account_row();
     state_.mark_for_purge(change);
-    io_.commit(std::move(change), [this] { announce_profile_change(state_); });
+    io_.commit(std::move(change), [] {});
   }
   jobs_.runner.start(job_for(x.confirms.version, what), x.confirms);
 }

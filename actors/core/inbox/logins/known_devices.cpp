@@ -94,6 +94,14 @@ effect known_devices::forget(const std::vector<device_id>& which) {
   return change;
 }
 
+effect known_devices::forget_all() {
+  std::vector<device_id> all;
+  all.reserve(state_.account->devices.size());
+  for (auto& x : state_.account->devices)
+    all.push_back(x.id);
+  return forget(all);
+}
+
 void known_devices::tell_webhooks(event_type type, const record::device& x) {
   if (state_.settings && !is_temporary(x.id))
     io_.tell_webhooks(type,

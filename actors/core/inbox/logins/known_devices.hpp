@@ -42,6 +42,7 @@ public:
 
   /// Their tokens, and all short ones, are worth nothing once this is durable.
   effect forget(const std::vector<device_id>& which);
+  effect forget_all();
 
   /// Takes over what a login says of its device, and returns whether that is news. `shows_library`
   /// is set if the login shows how the holder of the device's own token makes its tickets.

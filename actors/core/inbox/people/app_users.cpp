@@ -3,7 +3,6 @@
 #include "actors/core/access/audit_events.hpp"
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
-#include "actors/core/inbox/people/finder.hpp"
 #include "actors/core/inbox/tenants/tenant_member.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/app_ids.hpp"
@@ -49,18 +48,20 @@ void tell_of_rights(inbox_state& state) {
 }
 
 void create_app_user(inbox_state& state, inbox_io& io, const std::string& name,
-                     std::string_view tenant) {
+                     std::string_view tenant, bool confined) {
   auto& defaults = app_of(state.settings);
   auto& account =
     state.account.emplace(record::account{name, record::role::person, {}, {}, state.now.wall});
   account.visibility = defaults.presence;
-  account.directory = defaults.directory_in(tenant);
+  account.confined = confined;
+  if (!state.is_confined())
+    account.directory = defaults.directory_in(tenant);
   account.privacy.listed = account.directory == public_directory;
   enter_tenant(state, io, tenant);
 }
 
 complaint create_for_service(inbox_state& state, inbox_io& io, const origin& from,
-                             std::string_view name, std::string_view app_id) {
+                             std::string_view name, std::string_view app_id, bool confined) {
   if (state.account && is_placeholder(*state.account) && !app_id.empty())
     state.account->subject = app_id;
   if (state.account)
@@ -78,15 +79,15 @@ complaint create_for_service(inbox_state& state, inbox_io& io, const origin& fro
     return state.tenant_policy.why_closed();
   if (auto wrong = why_no_new_user(state); wrong != ec::none)
     return wrong;
-  create_app_user(state, io, normalized, from.tenant);
+  create_app_user(state, io, normalized, from.tenant, confined);
   state.account->subject = app_id;
   io.tell_webhooks(event_type::user_registered, {{"by", "service"}});
   return ec::none;
 }
 
-bool app_users::has_person(const waiting_request& x, std::string_view name,
-                           std::string_view app_id) {
-  auto wrong = create_for_service(state_, io_, *x.from, name, app_id);
+bool app_users::has_person(const waiting_request& x, std::string_view name, std::string_view app_id,
+                           bool confined) {
+  auto wrong = create_for_service(state_, io_, *x.from, name, app_id, confined);
   if (wrong == ec::none && !state_.is_open())
     wrong = {ec::name_taken, "this account is permanently closed"};
   else if (wrong == ec::none && state_.account->role != record::role::person)
@@ -119,17 +120,18 @@ void app_users::put(const waiting_request& x, const wire::put_user& body) {
   auto data = wire::patch_data(existed ? state_.account->data : "", body.data, limits::data_bytes);
   if (!data)
     return io_.refuse(x, over(limits::data_bytes, "bytes in 'data'"));
-  if (!has_person(x, body.name, body.id))
+  if (!has_person(x, body.name, body.id, body.changes.confined && body.confined))
     return;
   auto& account = *state_.account;
   auto was_confined = state_.is_confined();
   auto was_moderator = account.moderator;
   auto earlier_access = access_of(account);
-  auto earlier_profile = account.profile;
   account.data = *std::move(data);
   if (body.changes.display_name)
     account.profile.display_name = body.shown.display_name;
-  if (body.changes.avatar)
+  // A backend that writes a profile back does not vouch for a URL that the user has set.
+  if (body.changes.avatar
+      && (body.changes.avatar_from_user || body.shown.avatar != account.profile.avatar))
     account.profile.set_avatar(body.shown.avatar, !body.avatar_from_user);
   if (body.changes.confined)
     account.confined = body.confined;
@@ -137,8 +139,6 @@ void app_users::put(const waiting_request& x, const wire::put_user& body) {
     account.moderator = body.moderator;
   if (body.changes.directory)
     account.directory = body.directory;
-  else if (!existed && account.confined) // A guest gets no default directory.
-    account.directory.clear();
   if (body.changes.rights)
     account.rights = body.rights;
   account.privacy.listed = account.directory == public_directory;
@@ -150,16 +150,12 @@ void app_users::put(const waiting_request& x, const wire::put_user& body) {
   auto change = state_.account_row();
   if (!existed || access_of(account) != earlier_access)
     change = io_.audited(x, std::move(change));
-  auto has_other_profile = existed && account.profile != earlier_profile;
-  io_.commit_for(
-    x, std::move(change), [this, x, existed, has_other_rights, has_other_profile, then = account] {
-      if (has_other_profile)
-        announce_profile_change(state_);
-      if (state_.is_locked() || has_other_rights)
-        disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
-      tell_of_rights(state_);
-      answer(x, then, existed);
-    });
+  io_.commit_for(x, std::move(change), [this, x, existed, has_other_rights, then = account] {
+    if (state_.is_locked() || has_other_rights)
+      disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
+    tell_of_rights(state_);
+    answer(x, then, existed);
+  });
 }
 
 void app_users::answer(const waiting_request& x, const record::account& then, bool existed) {
@@ -238,33 +234,38 @@ void app_users::lock(bool yes) {
   }
 }
 
-void app_users::decide(const waiting_request& x, const wire::deactivate_user&) {
-  set_deactivated(x, true);
+void app_users::decide(const waiting_request& x, const wire::deactivate_user& body) {
+  set_deactivated(x, true, body.log_out);
 }
 
 void app_users::decide(const waiting_request& x, const wire::reactivate_user&) {
-  set_deactivated(x, false);
+  set_deactivated(x, false, false);
 }
 
-/// Devices keep their tokens, as under a lock.
-void app_users::set_deactivated(const waiting_request& x, bool yes) {
+/// Without `logs_out`, devices keep their tokens, as under a lock.
+void app_users::set_deactivated(const waiting_request& x, bool yes, bool logs_out) {
   if (!state_.is_open())
     return io_.refuse(x, ec::unknown_user);
   auto& account = *state_.account;
   if (account.role != record::role::person)
     return io_.refuse(x, service_is_no_user());
+  if (auto wrong = account.deactivated && !yes ? why_no_new_user(state_) : ec::none;
+      wrong != ec::none)
+    return io_.refuse(x, wrong);
+  auto is_change = std::exchange(account.deactivated, yes) != yes;
   effect change;
-  if (account.deactivated != yes) {
-    if (auto wrong = yes ? ec::none : why_no_new_user(state_); wrong != ec::none)
-      return io_.refuse(x, wrong);
-    account.deactivated = yes;
-    if (yes)
-      end_short_tokens(account);
-    change = io_.audited(x, state_.account_row());
-  }
-  io_.commit_for(x, std::move(change), [this, x, then = account] {
+  if (is_change && yes)
+    end_short_tokens(account);
+  if (is_change)
+    change = state_.account_row();
+  if (logs_out && !account.devices.empty())
+    for (auto& row : devices_.forget_all().rows)
+      change.put(row.key, std::move(row.value));
+  if (!change.empty())
+    change = io_.audited(x, std::move(change));
+  io_.commit_for(x, std::move(change), [this, x, logs_out, then = account] {
     if (state_.is_deactivated())
-      disconnect_(state_.devices_online(), ec::locked);
+      disconnect_(state_.devices_online(), logs_out ? ec::revoked : ec::locked);
     answer(x, then, true);
   });
 }

@@ -1,7 +1,7 @@
 #include "actors/core/inbox/people/finder.hpp"
 
 #include "actors/core/access/forbidden.hpp"
-#include "actors/core/base/page.hpp"
+#include "actors/core/inbox/people/found_rows.hpp"
 #include "actors/core/inbox/queries/room_browser.hpp"
 #include "actors/core/inbox/tenants/seen_accounts.hpp"
 #include "actors/core/mail/people_of_page.hpp"
@@ -29,23 +29,6 @@ namespace parley::core {
 namespace {
 
 constexpr rate search_rate{limits::directory_search_every, limits::directory_searches};
-
-template <class Id, class Row>
-using found_rows = std::vector<std::pair<Id, Row>>;
-
-/// Decodes the rows of queries for one row each. Their keys end with an id.
-template <class Id, class Row>
-found_rows<Id, Row>
-decode_found(const rows& found,
-             std::optional<Row> (*decode)(std::string_view) = record::decode<Row>) {
-  found_rows<Id, Row> result;
-  result.reserve(found.results.size());
-  for (auto& one : found.results)
-    for (auto& row : one)
-      if (auto x = decode(row.value.bytes()))
-        result.emplace_back(same_bits<Id>(keys::user_at_end(row.key.bytes())), *std::move(x));
-  return result;
-}
 
 query row_of_entry(user_id x) {
   return query::of_row(keys::account(x));
@@ -125,94 +108,12 @@ bool is_long_enough(const std::string& word) {
   return letters_in(word) >= limits::directory_prefix_letters || !unspaced_endings(word).empty();
 }
 
-/// The profiles of closed accounts are left out, and those beyond limits::page_bytes.
-wire::profiles page_of(const found_rows<user_id, record::account>& found, const origin& to,
-                       bool with_data = false) {
-  wire::profiles result;
-  size_t bytes = 0;
-  for (auto& [id, account] : found) {
-    if (account.closed != 0)
-      continue;
-    auto one = profile_of(id, account, to.is_service());
-    if (with_data)
-      one.data = account.data;
-    bytes += one.name.size() + one.shown.display_name.size() + one.shown.avatar.size()
-             + one.id.size() + one.data.size();
-    if (bytes > limits::page_bytes)
-      break;
-    result.people.push_back(one);
-  }
-  return result;
-}
-
-wire::rooms_page page_of(const found_rows<conversation_id, record::conversation>& found,
-                         const origin& to) {
-  wire::rooms_page result;
-  for (auto& [id, room] : found)
-    result.rooms.push_back(room_of(id, room, to.is_service()));
-  return result;
-}
-
-/// After a change, a replica that lags would give the earlier profile.
-void push_accounts(inbox_state& state, inbox_io& io, const origin_ptr& to,
-                   std::span<const user_id> users, bool have_changed) {
-  std::vector<query> queries;
-  queries.reserve(users.size());
-  for (auto user : users)
-    queries.push_back(row_of_entry(user));
-  auto push = [&state, to, have_changed](const rows& found) {
-    if (found.code != ec::none || state.device_of(to->session) == nullptr)
-      return;
-    auto accounts = decode_found<user_id>(found, record::decode_public_account);
-    auto page = page_of(accounts, *to);
-    for (auto& [id, account] : accounts)
-      if (have_changed && account.closed != 0)
-        page.closed.push_back(id);
-    if (!page.people.empty() || !page.closed.empty())
-      state.out->answer(to->session, 0, wire::encode_answer(0, std::move(page)));
-  };
-  read_seen(io, *to, std::move(queries), have_changed, push, true);
-}
-
 } // namespace
 
 void refuse_probing(const waiting_request& x, inbox_io& io) {
   constexpr std::chrono::milliseconds wait = limits::name_miss_every;
   io.answer(x, x.from->confined ? wire::make_error(ec::forbidden, reaches_no_strangers)
                                 : wire::error{ec::too_fast, too_many_misses, true, wait.count()});
-}
-
-void push_profiles(inbox_state& state, inbox_io& io, const origin_ptr& to,
-                   const std::vector<user_id>& senders) {
-  push_accounts(state, io, to, senders, false);
-}
-
-void push_changed_profiles(inbox_state& state, inbox_io& io, const changed_profiles& x) {
-  for (auto& to : state.devices) {
-    auto users = to.profiles.among(x);
-    for (auto some : parts_of(users, limits::profiles_per_push))
-      push_accounts(state, io, to.who, some, true);
-  }
-}
-
-void announce_profile_change(inbox_state& state) {
-  if (state.format < record::format_with_profile_changes)
-    return;
-  for (uint8_t i = 0; i < shard_count; ++i)
-    state.out->inboxes.push_back({nobody_in({i}), profile_change{state.id}});
-}
-
-void introduce_live_sender(inbox_state& state, inbox_io& io, const frame& live) {
-  auto needs_it = [](const online_device& x) { return x.who->confined && x.who->profiles; };
-  if (std::ranges::none_of(state.devices, needs_it))
-    return;
-  auto shown = wire::decode_server(live);
-  auto said = shown ? std::get_if<wire::live_message>(&shown->body) : nullptr;
-  if (said == nullptr || said->what.sender == state.id || is_derived_name(said->what.sender_name))
-    return;
-  for (auto& to : state.devices)
-    if (needs_it(to) && to.profiles.add(said->what.sender))
-      push_profiles(state, io, to.who, {said->what.sender});
 }
 
 void finder::read(const waiting_request& x, std::vector<query> queries,

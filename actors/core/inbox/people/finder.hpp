@@ -42,21 +42,6 @@ private:
   rate_limit searches_;
 };
 
-/// Pushes the profiles of these senders, as a page with their messages would have them. It pushes
-/// nothing if they cannot be read.
-void push_profiles(inbox_state& state, inbox_io& io, const origin_ptr& to,
-                   const std::vector<user_id>& senders);
-
-/// Pushes the changed profiles to the devices that have got them before.
-void push_changed_profiles(inbox_state& state, inbox_io& io, const changed_profiles& x);
-
-/// Tells all shards that this user's profile has changed. The change must be durable.
-void announce_profile_change(inbox_state& state);
-
-/// Pushes the profile of a live message's sender to the devices that cannot ask for it: a confined
-/// user may ask only for derived names, and a live room has no page with its senders.
-void introduce_live_sender(inbox_state& state, inbox_io& io, const frame& live);
-
 /// Refuses a request about strangers from a user who is probing.
 void refuse_probing(const waiting_request& x, inbox_io& io);
 

@@ -36,15 +36,10 @@ void profile::decide(const waiting_request& x, const wire::set_profile& body) {
   if (name.refused || !name.flagged.empty()) // A case needs a message.
     return io_.refuse(x, {ec::refused, std::string{has_listed_word}});
   auto& shown = state_.account->profile;
-  auto before = shown;
   shown.display_name = name.text;
-  if (body.shown.avatar != before.avatar)
+  if (body.shown.avatar != shown.avatar)
     shown.set_avatar(body.shown.avatar, x.from->is_service());
-  io_.commit_for(x, state_.account_row(), [this, x, has_changed = shown != before] {
-    io_.answer(x, wire::done{});
-    if (has_changed)
-      announce_profile_change(state_);
-  });
+  io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
 }
 
 void profile::decide(const waiting_request& x, const wire::ask_profile&) {

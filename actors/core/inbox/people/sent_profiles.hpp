@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace parley::core {
@@ -26,17 +27,31 @@ public:
     return true;
   }
 
-  /// Returns the changed users whose profiles the connection has got.
-  std::vector<user_id> among(const changed_profiles& x) const {
-    std::vector<user_id> result;
+  /// Marks the changed users whose profiles the connection has got.
+  void mark_outdated(const changed_profiles& x) {
     for (auto digest : digests_)
       for (auto user : std::ranges::equal_range(*x.users, digest, {}, profile_digest))
-        result.push_back(user);
-    return result;
+        mark_outdated(user);
+  }
+
+  void mark_outdated(user_id user) {
+    auto at = std::ranges::lower_bound(outdated_, user);
+    if ((at == outdated_.end() || *at != user)
+        && outdated_.size() < limits::profiles_per_connection)
+      outdated_.insert(at, user);
+  }
+
+  bool has_outdated() const noexcept {
+    return !outdated_.empty();
+  }
+
+  std::vector<user_id> take_outdated() noexcept {
+    return std::exchange(outdated_, {});
   }
 
 private:
   std::vector<uint32_t> digests_; ///< Sorted.
+  std::vector<user_id> outdated_; ///< Sorted. Their changed profiles are not pushed yet.
 };
 
 } // namespace parley::core

@@ -33,7 +33,7 @@ void put_user(http_call& x) {
   auto& asked = x.arguments();
   auto changes = nlohmann::json::object();
   for (auto& field : fields_in(x.way().body))
-    if (field.name != "data" && field.name != "locked_until" && field.name != "avatar_from_user")
+    if (field.name != "data" && field.name != "locked_until") // These say what they change.
       changes[field.name] = asked.contains(field.name);
   asked["changes"] = std::move(changes);
   add_app_id(x);

@@ -870,6 +870,7 @@ constexpr route table[]{
    .name = "deactivateUser",
    .does = "Keeps a user out, stops their notifications, and frees their seat in the tenant",
    .member = "deactivate_user",
+   .body = "log_out?",
    .handle = ask_request},
   {.method = "POST",
    .path = "/v1/users/{name}/reactivate",

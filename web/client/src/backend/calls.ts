@@ -881,10 +881,10 @@ export class Backend extends Transport {
 
   /** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
   async deactivateUser(
-    name: string, options?: CallOptions,
+    name: string, body: api.DeactivateUserBody = {}, options?: CallOptions,
   ): Promise<api.User> {
     return this.call({
-      method: "POST", path: path`/v1/users/${name}/deactivate`, options,
+      method: "POST", path: path`/v1/users/${name}/deactivate`, json: body, options,
     });
   }
 

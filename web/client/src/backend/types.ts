@@ -236,6 +236,15 @@ export type CreateRoomBody = {
   type?: string;
 };
 
+/** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
+export type DeactivateUserBody = {
+  /**
+   * Also logs out all devices of the user, which then delete their caches. This works for a user who is deactivated
+   * already.
+   */
+  log_out?: boolean;
+};
+
 /** Dismisses a case, or erases its messages. */
 export type DecideCaseBody = {
   /** Either `dismissed`, or `erased`, which recalls the messages. */
@@ -608,7 +617,10 @@ export type PutUserBody = {
   display_name?: string;
   /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
-  /** The user chose this avatar, so the profile does not get `avatar_trusted`. */
+  /**
+   * The user chose this avatar, so the profile does not get `avatar_trusted`. An avatar that is unchanged keeps its
+   * trust, unless the request has this field.
+   */
   avatar_from_user?: boolean;
   /** A locked user cannot log in. This field does not change a lock that an operator has set. */
   locked?: boolean;

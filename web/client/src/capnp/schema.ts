@@ -93,7 +93,7 @@ export interface ClientFrame {
   erase_conversation?: ClientFrame_DeleteConversation; get_conversation_deletion?: ClientFrame_DeletionRequest;
   erase_tenant?: ClientFrame_TenantRequest; get_tenant_deletion?: ClientFrame_TenantRequest;
   delete_case?: ClientFrame_DeleteCase; schedule_tenant_deletion?: ClientFrame_ScheduleTenantDeletion;
-  cancel_tenant_deletion?: ClientFrame_TenantRequest; deactivate_user?: ClientFrame_ActivationRequest;
+  cancel_tenant_deletion?: ClientFrame_TenantRequest; deactivate_user?: ClientFrame_DeactivationRequest;
   reactivate_user?: ClientFrame_ActivationRequest; audit_records?: ClientFrame_AuditRequest;
   watch?: ClientFrame_WatchRequest; unwatch?: ClientFrame_WatchRequest; browse_rooms?: ClientFrame_BrowseRooms;
   issue_viewer_token?: ClientFrame_IssueViewerToken; clear_live?: ClientFrame_ClearLive; put_settings?: AppSettings;
@@ -164,7 +164,7 @@ export const ClientFrame: Struct<ClientFrame> =
     ["delete_case", ClientFrame_DeleteCase, 0, 131],
     ["schedule_tenant_deletion", ClientFrame_ScheduleTenantDeletion, 0, 132],
     ["cancel_tenant_deletion", ClientFrame_TenantRequest, 0, 133],
-    ["deactivate_user", ClientFrame_ActivationRequest, 0, 134],
+    ["deactivate_user", ClientFrame_DeactivationRequest, 0, 134],
     ["reactivate_user", ClientFrame_ActivationRequest, 0, 135], ["audit_records", ClientFrame_AuditRequest, 0, 136],
     ["watch", ClientFrame_WatchRequest, 0, 137], ["unwatch", ClientFrame_WatchRequest, 0, 138],
     ["browse_rooms", ClientFrame_BrowseRooms, 0, 139], ["issue_viewer_token", ClientFrame_IssueViewerToken, 0, 140],
@@ -487,6 +487,16 @@ export const ClientFrame_CreateRoom: Struct<ClientFrame_CreateRoom> =
     data: { optional: true, form: "json" }, tags: { optional: true }, directory: { optional: true },
     unless_blocked: { optional: true }, sealable: { optional: true }, sealed: { optional: true },
     type: { optional: true },
+  });
+
+export interface ClientFrame_DeactivationRequest {
+  name: string; log_out: boolean;
+}
+export const ClientFrame_DeactivationRequest: Struct<ClientFrame_DeactivationRequest> =
+  struct(1, 1, 0, () => [
+    ["name", "Text", 0], ["log_out", "Bool", 0],
+  ], {
+    name: { required: true, form: "name" }, log_out: { optional: true },
   });
 
 export interface ClientFrame_DecideCase {
@@ -1061,15 +1071,15 @@ export const ClientFrame_PutUser: Struct<ClientFrame_PutUser> =
 
 export interface ClientFrame_PutUser_Changes {
   display_name: boolean; avatar: boolean; locked: boolean; confined: boolean; directory: boolean; rights: boolean;
-  moderator: boolean;
+  moderator: boolean; avatar_from_user: boolean;
 }
 export const ClientFrame_PutUser_Changes: Struct<ClientFrame_PutUser_Changes> =
   struct(1, 0, 0, () => [
     ["display_name", "Bool", 0], ["avatar", "Bool", 1], ["locked", "Bool", 2], ["confined", "Bool", 3],
-    ["directory", "Bool", 4], ["rights", "Bool", 5], ["moderator", "Bool", 6],
+    ["directory", "Bool", 4], ["rights", "Bool", 5], ["moderator", "Bool", 6], ["avatar_from_user", "Bool", 7],
   ], {
     confined: { optional: true }, directory: { optional: true }, rights: { optional: true },
-    moderator: { optional: true },
+    moderator: { optional: true }, avatar_from_user: { optional: true },
   });
 
 export interface ClientFrame_PutWords {

@@ -1492,6 +1492,11 @@ export type CursorInput = {
 /** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
 export type DeactivateUserRequest = {
   name: string;
+  /**
+   * Also logs out all devices of the user, which then delete their caches. This works for a user who is deactivated
+   * already.
+   */
+  log_out?: boolean;
 };
 
 /** Dismisses a case, or erases its messages. */
@@ -3853,7 +3858,10 @@ export type PutUserRequest = {
   rights?: string;
   /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
   moderator?: boolean;
-  /** The user chose this avatar, so the profile does not get `avatar_trusted`. */
+  /**
+   * The user chose this avatar, so the profile does not get `avatar_trusted`. An avatar that is unchanged keeps its
+   * trust, unless the request has this field.
+   */
   avatar_from_user?: boolean;
 };
 
@@ -5997,6 +6005,7 @@ export type UserChangesInput = {
   directory?: boolean;
   rights?: boolean;
   moderator?: boolean;
+  avatar_from_user?: boolean;
 };
 
 /** The user whom an event is about. */

@@ -223,7 +223,8 @@ class Routes(Transport):
         :param avatar: The address of the user's picture. The form file:SHA256 names a file that
         the user has uploaded.
         :param avatar_from_user: The user chose this avatar, so the profile does not get
-        `avatar_trusted`.
+        `avatar_trusted`. An avatar that is unchanged keeps its trust, unless the request has
+        this field.
         :param locked: A locked user cannot log in. This field does not change a lock that an
         operator has set.
         :param confined: A confined user takes part in the conversations that a backend opens,
@@ -2896,15 +2897,22 @@ class Routes(Transport):
     def deactivate_user(
         self,
         name: str,
+        *,
+        log_out: bool | None = None,
     ) -> models.User:
         """Keeps a user out, stops their notifications, and frees their seat in the tenant.
 
+        :param log_out: Also logs out all devices of the user, which then delete their caches.
+        This works for a user who is deactivated already.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
             "POST", "/v1/users/{name}/deactivate",
             path={
                 "name": name,
+            },
+            body={
+                "log_out": log_out,
             },
         ))
         answer: models.User = parse(models.User, raw)
@@ -4463,7 +4471,8 @@ class AsyncRoutes(AsyncTransport):
         :param avatar: The address of the user's picture. The form file:SHA256 names a file that
         the user has uploaded.
         :param avatar_from_user: The user chose this avatar, so the profile does not get
-        `avatar_trusted`.
+        `avatar_trusted`. An avatar that is unchanged keeps its trust, unless the request has
+        this field.
         :param locked: A locked user cannot log in. This field does not change a lock that an
         operator has set.
         :param confined: A confined user takes part in the conversations that a backend opens,
@@ -7136,15 +7145,22 @@ class AsyncRoutes(AsyncTransport):
     async def deactivate_user(
         self,
         name: str,
+        *,
+        log_out: bool | None = None,
     ) -> models.User:
         """Keeps a user out, stops their notifications, and frees their seat in the tenant.
 
+        :param log_out: Also logs out all devices of the user, which then delete their caches.
+        This works for a user who is deactivated already.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
             "POST", "/v1/users/{name}/deactivate",
             path={
                 "name": name,
+            },
+            body={
+                "log_out": log_out,
             },
         ))
         answer: models.User = parse(models.User, raw)

@@ -1077,6 +1077,14 @@ class CreateRoomBody(Model):
     """The name of the room's type. Only backends give one."""
 
 
+class DeactivateUserBody(Model):
+    """Keeps a user out, stops their notifications, and frees their seat in the tenant."""
+
+    log_out: bool | None = None
+    """Also logs out all devices of the user, which then delete their caches. This works for a
+    user who is deactivated already."""
+
+
 class DecideCaseBody(Model):
     """Dismisses a case, or erases its messages."""
 
@@ -2905,7 +2913,8 @@ class PutUserBody(Model):
     """The address of the user's picture. The form file:SHA256 names a file that the user has
     uploaded."""
     avatar_from_user: bool | None = None
-    """The user chose this avatar, so the profile does not get `avatar_trusted`."""
+    """The user chose this avatar, so the profile does not get `avatar_trusted`. An avatar that
+    is unchanged keeps its trust, unless the request has this field."""
     locked: bool | None = None
     """A locked user cannot log in. This field does not change a lock that an operator has set."""
     confined: bool | None = None

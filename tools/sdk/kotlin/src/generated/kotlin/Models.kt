@@ -1797,6 +1797,16 @@ data class CreateRoomBody @JvmOverloads constructor(
         directory, unlessBlocked, sealable, sealed, type)
 }
 
+/** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
+@Serializable
+data class DeactivateUserBody @JvmOverloads constructor(
+    /**
+     * Also logs out all devices of the user, which then delete their caches. This works for a user who is
+     * deactivated already.
+     */
+    @SerialName("log_out") var logOut: Boolean? = null,
+)
+
 /** Dismisses a case, or erases its messages. */
 @Serializable
 data class DecideCaseBody @JvmOverloads constructor(
@@ -4098,7 +4108,10 @@ data class PutUserBody @JvmOverloads constructor(
     @SerialName("locked_until") var lockedUntil: JsonPrimitive? = null,
     /** The name of the user's profile of rights, or an empty text for the default one. */
     var rights: String? = null,
-    /** The user chose this avatar, so the profile does not get `avatar_trusted`. */
+    /**
+     * The user chose this avatar, so the profile does not get `avatar_trusted`. An avatar that is unchanged
+     * keeps its trust, unless the request has this field.
+     */
     @SerialName("avatar_from_user") var avatarFromUser: Boolean? = null,
     /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
     var moderator: Boolean? = null,

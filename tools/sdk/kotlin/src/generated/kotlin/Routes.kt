@@ -30,6 +30,7 @@ import parley.chat.model.ContactsPage
 import parley.chat.model.Conversation
 import parley.chat.model.ConversationsPage
 import parley.chat.model.CreateRoomBody
+import parley.chat.model.DeactivateUserBody
 import parley.chat.model.DecideCaseBody
 import parley.chat.model.Deletion
 import parley.chat.model.Delivery
@@ -2319,16 +2320,19 @@ abstract class Routes internal constructor(
     @JvmSynthetic
     suspend fun deactivateUser(
         name: String,
+        body: DeactivateUserBody,
     ): User = http.call(
         "POST",
         "/v1/users/{name}/deactivate",
         path = mapOf("name" to name),
+        body = jsonBody(DeactivateUserBody.serializer(), body),
     ).let { parse(User.serializer(), it) }
 
     /** Keeps a user out, stops their notifications, and frees their seat in the tenant. */
     fun deactivateUserAsync(
         name: String,
-    ): CompletableFuture<User> = eagerly { deactivateUser(name) }
+        body: DeactivateUserBody,
+    ): CompletableFuture<User> = eagerly { deactivateUser(name, body) }
 
     /**
      * Lets a deactivated user in again, if the tenant has a free seat.
