@@ -128,6 +128,7 @@ nav:
       - docs/reference/metrics.md
       - docs/reference/log-events.md
       - docs/reference/personal-data.md
+      - docs/reference/backups.md
       - UI parts: docs/reference/element.md
       - UI texts: docs/reference/texts.md
       - parley: docs/use/console.md

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The commands of docs/operate and of the feature pages succeed as the pages print them.
+"""The commands of docs/operate, the backup reference and the feature pages succeed as printed.
 
 The blocks of a page run one after the other in one shell, in the scene of manual_scene.sh. A block
 is indented, or fenced as `sh` or without a language; fence other text as `text`. If lines begin
@@ -59,7 +59,8 @@ def is_feature_page(page):
 
 def all_pages():
     return sorted(f"{x.parent.name}/{x.stem}" for x in MANUAL.glob("*/*.md")
-                  if x.parent.name == "operate" or is_feature_page(x))
+                  if x.parent.name == "operate" or x == MANUAL / "reference/backups.md"
+                  or is_feature_page(x))
 
 
 def commands_in(block):
