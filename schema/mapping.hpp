@@ -124,7 +124,8 @@ bool is_empty(const T& x) {
 template <class Reader, class T>
 bool get(Reader in, T& x) {
   if constexpr (is_a<T, std::optional>) {
-    return mapping::get(in, x.emplace());
+    // Clang rejects emplace() for a nested struct that its enclosing struct holds in an optional.
+    return mapping::get(in, x.emplace(typename T::value_type{}));
   } else if constexpr (is_a<T, std::shared_ptr>) {
     auto made = std::make_shared<std::remove_const_t<typename T::element_type>>();
     auto is_valid = mapping::get(in, *made);
