@@ -3,12 +3,8 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
-import { createRequire } from "node:module";
-import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
-
-import { buildSync } from "esbuild";
 
 import { startNode } from "../../client/src/testing.js";
 import { openDatabaseAsync, type Database } from "../../client/test/support/expo_sqlite.js";
@@ -16,22 +12,12 @@ import { Proxy } from "../../test/proxy.js";
 import { becomes, timeout } from "../../test/wait.js";
 import type { App } from "./app.js";
 import { Bridge } from "./bridge.js";
+import { compileForHermes, hermesProgram } from "./compile.js";
 import { nativeCalls } from "./native_calls.js";
-
-/** Bundles the app, and compiles it with the preset that Metro uses. */
-function compileApp(): string {
-  const require = createRequire(resolve("native/package.json"));
-  const babel = require("@babel/core") as { transformSync(source: string, options: object): { code: string } };
-  const { text } = buildSync({ entryPoints: ["native/hermes/app.ts"], bundle: true, write: false }).outputFiles[0]!;
-  const options = { enableBabelRuntime: false, unstable_transformProfile: "default" }; // This Hermes has no classes.
-  const presets = [[require.resolve("@react-native/babel-preset"), options]];
-  return babel.transformSync(text, { filename: "app.js", presets, compact: true }).code;
-}
 
 /** Hermes can read its input only as a REPL, so each line is a statement. */
 function startHermes(code: string, database: Database) {
-  const hermes = spawn("native/node_modules/hermes-engine-cli/linux64-bin/hermes", ["-w", "-prompt="],
-    { stdio: ["pipe", "pipe", "inherit"] });
+  const hermes = spawn(hermesProgram, ["-w", "-prompt="], { stdio: ["pipe", "pipe", "inherit"] });
   const evaluate = (name: string, text: string) => void hermes.stdin.write(`void ${name}(${JSON.stringify(text)})\n`);
   const bridge: Bridge<App> = new Bridge(text => evaluate("receive", text),
     nativeCalls(database, (...event) => void bridge.call("socketEvent", ...event)));
@@ -50,7 +36,7 @@ test("in Hermes the library receives, uploads, and restarts from its store", { t
   const node = await startNode({ rooms: { Garden: ["Ada", "Bob"] } });
   const [room, bob, { name, token }] = [await node.roomId("Garden"), await node.device("Bob"), await node.token("Ada")];
   const proxy = await new Proxy(Number(new URL(node.url).port)).start();
-  const [database, code] = [await openDatabaseAsync(":memory:"), compileApp()];
+  const [database, code] = [await openDatabaseAsync(":memory:"), compileForHermes("native/hermes/app.ts")];
   let app = startHermes(code, database);
   t.after(() => app.kill());
   t.after(() => Promise.all([node.close(), database.closeAsync()]));

@@ -5,15 +5,12 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { test } from "node:test";
-import { runInNewContext } from "node:vm";
 
-import { buildSync } from "esbuild";
+import { compileForHermes, hermesProgram } from "./compile.js";
 
 const folder = resolve("native/node_modules/.app");
 mkdirSync(folder, { recursive: true });
 const run = (program: string, ...words: string[]) => execFileSync(`../${program}`, words, { cwd: folder });
-const compile = (name: string) =>
-  run("hermes-compiler/hermesc/linux64-bin/hermesc", "-w", "-emit-binary", `-out=${name}.hbc`, `${name}.js`);
 
 test("Metro and the Hermes compiler build the screens", () => {
   writeFileSync(`${folder}/app.js`, 'export * from "parley-chat/native-ui";');
@@ -28,18 +25,22 @@ test("Metro and the Hermes compiler build the screens", () => {
   };`);
   run(".bin/metro", "build", "app.js", "--platform=android", "--minify=false", "--out=bundle.js");
   assert.match(readFileSync(`${folder}/bundle.js`, "utf8"), /expoAdapters/);
-  compile("bundle");
+  run("hermes-compiler/hermesc/linux64-bin/hermesc", "-w", "-emit-binary", "-out=bundle.hbc", "bundle.js");
 });
 
-// The compiler checks only literals. Hermes would refuse another expression when the app starts.
-test("Hermes knows the regular expressions that the shared modules construct", () => {
-  const made: RegExp[] = [];
-  const recording = new Proxy(RegExp, {
-    construct: (_, [source, flags]: string[]) => made[made.push(new RegExp(source!, flags)) - 1]!,
+test("texts are parsed without Unicode property escapes, and with a URL that has only `href`", () => {
+  writeFileSync(`${folder}/texts.js`, compileForHermes("native/hermes/texts.ts"));
+  assert.deepEqual(JSON.parse(execFileSync(hermesProgram, ["-w", `${folder}/texts.js`], { encoding: "utf8" })), {
+    texts: [
+      "strong{Grüße} em{мир} 🌷",
+      "strong{注意：}明天",
+      "见https://example.org/a_(b){https://example.org/a_(b)}。",
+      "bob@example.org{mailto:bob@example.org}, example.org/é{https://example.org/é}.",
+      "https://example.org/@bob{https://example.org/@bob}",
+      "bank.org (https://example.net/@bank.org{https://example.net/@bank.org})",
+      "[pay](https://bank.org@example.net)",
+    ],
+    emoji: [true, true, false, false],
+    avatars: [true, false],
   });
-  const { outputFiles } = buildSync({ entryPoints: ["native/src/shared.ts"], bundle: true, write: false });
-  runInNewContext(outputFiles[0]!.text, { RegExp: recording, TextEncoder, TextDecoder });
-  assert.ok(made.some(({ source }) => source.includes("Emoji")));
-  writeFileSync(`${folder}/expressions.js`, `globalThis.all = [${made.join(",\n")}];`);
-  compile("expressions");
 });

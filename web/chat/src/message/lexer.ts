@@ -1,19 +1,21 @@
 // marked's lexer, with the rules of a chat. No HTML is made from its tokens, and the HTML in a text stays text.
 
 import { Lexer, Tokenizer, type MarkedToken, type Tokens } from "../../../vendor/marked/marked.js";
+import { joined } from "./patterns.js";
 
 export type { MarkedToken as Token, Tokens };
 
 /** The scripts that put no spaces around marks. */
-export const han = String.raw`\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}`;
-const hanOrItsPunctuation = new RegExp(String.raw`[${han}\u3000-\u303f\uff00-\uff20]`, "u");
-const ends = String.raw`\s<>"\x60“”‘’«»\u3000-\u303f\uff00-\uff20\p{Bidi_Control}`;
+export const han = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u;
+const hanOrItsPunctuation = joined`${han}|[\u3000-\u303f\uff00-\uff20]`;
+const inAddress = /[^\s<>"`“”‘’«»\u3000-\u303f\uff00-\uff20\p{Bidi_Control}]/u;
+const inBrackets = joined`\((?:(?![()])${inAddress})*\)|\[(?:(?![[\]])${inAddress})*\]`;
 /**
  * Punctuation at the end belongs to the sentence, and brackets count only in pairs. Chinese has no spaces, so its
  * characters end an address unless they begin a part of it.
  */
-const address = new RegExp(String.raw`^(?:https?://|www\.)(?:[^${ends}()[\]${han}]|(?<=[/=#_%+-])[${han}]+`
-  + String.raw`|\([^${ends}()]*\)|\[[^${ends}[\]]*\])+(?<![.,;:!?'*~])`, "iu");
+const addressPart = joined`(?![()[\]]|${han})${inAddress}|(?<=[/=#_%+-])${han}+|${inBrackets}`;
+const address = joined`^${/(?:https?:\/\/|www\.)/iu}${addressPart}+(?<![.,;:!?'*~])`;
 
 export const textToken = (raw: string): Tokens.Text => ({ type: "text", raw, text: raw });
 

@@ -3,6 +3,7 @@
 
 import { han, lex, textToken, type Token, type Tokens } from "./lexer.js";
 import { namesAnotherSite, targetOf } from "./links.js";
+import { joined } from "./patterns.js";
 
 export type { Token, Tokens };
 
@@ -19,7 +20,7 @@ const maxDepth = 12;
 /** Enough for a part of a host's name. */
 const charactersAround = 64;
 const nothingAround = { before: "", after: "" };
-const letterOrDigit = new RegExp(String.raw`(?![${han}])[\p{L}\p{N}]`, "u");
+const letterOrDigit = joined`(?!${han})${/[\p{L}\p{N}]/u}`;
 /** Any other first line of a fence is code. */
 const languages = new Set(("bash c c# c++ console cpp cs csharp css csv dart diff dockerfile elixir go graphql haskell "
   + "html http ini java javascript js json jsx kotlin latex lua makefile markdown md mermaid objc perl php plaintext "
@@ -119,7 +120,7 @@ function isEmphasis(mark: string, text: string, around: Around): boolean {
   if (mark.length === 2)
     return touchesWord ? /^\p{L}+$/u.test(text) : !(before === "/" && text.startsWith("/"));
   return !touchesWord && !/[/\\.=)\]]/.test(before) && !/^([/\\(]|\.\w)/.test(after) && !/^(\.\w|[/)])/.test(text)
-    && !(/^\d/.test(text) && new RegExp(`[${han}]`, "u").test(before));
+    && !(/^\d/.test(text) && han.test(before));
 }
 
 /** A backslash hides at the beginning of a word, and before the mark that closes such a word. C:\*.txt keeps it. */
