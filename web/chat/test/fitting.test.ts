@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { userId } from "../../client/src/index.js";
 import { addBackend } from "../../test/backend.js";
 import { openBrowser } from "../../test/browser.js";
 import { suite } from "../../test/suite.js";
@@ -340,6 +341,22 @@ suite("an app", () => Promise.all([browser.close(), node.remove()]), () => {
     await restyle("bubbles");
     await becomes(labels, ["app", "ada"]);
     assert.deepEqual(errors, []);
+    await page.close();
+  });
+
+  test("labels the roles in a large room, and follows their changes", async () => {
+    const crowd = await Promise.all(Array.from({ length: 40 }, (_, at) => User.create(node, `fan${at}`)));
+    const { room } = await app<{ room: string }>("PUT", "rooms/key:crowd",
+      { title: "Crowd", members: ["sam", ...crowd.map(({ name }) => name)] });
+    const last = crowd.sort((a, b) => userId(a.name) < userId(b.name) ? -1 : 1).at(-1)!; // No first page has it.
+    const setRole = (role: string) => app("PATCH", `rooms/${room}/members/@${last.name}`, { role });
+    await setRole("admin");
+    await last.http("POST", `conversations/${room}/messages`, { text: "Welcome" });
+    const { page } = await openSite(browser, "sam", `<script type="module" src="${node.url}/parley-chat-1.js">
+      </script><parley-chat token-url="/token" conversation="${room}" message-style="compact"></parley-chat>`);
+    await page.locator(".role", { hasText: "admin" }).waitFor();
+    await setRole("member");
+    await page.locator(".role").waitFor({ state: "detached" });
     await page.close();
   });
 

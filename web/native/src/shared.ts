@@ -21,6 +21,7 @@ export type { List, Token, Tokens } from "../../chat/src/message/markdown.js";
 export { markup, previewOf } from "../../chat/src/message/mentions.js";
 export { quickReactions, reactOrUndo, reportMessage, reportReasons } from "../../chat/src/message/requests.js";
 export { barHeights, waveformOf } from "../../chat/src/message/waveform.js";
+export { followAuthor } from "../../chat/src/people/authors.js";
 export { hueFor, initial } from "../../chat/src/people/initials.js";
 export { linkedAvatar } from "../../chat/src/people/linked_avatar.js";
 export { describePresence } from "../../chat/src/people/presence.js";

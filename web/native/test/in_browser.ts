@@ -8,7 +8,7 @@ import type { Page } from "playwright-core";
 
 import { blobOf, paintPicture } from "../../chat/test/media.js";
 import { grow } from "../../client/src/growing.js";
-import type { Said } from "../../client/src/index.js";
+import { userId, type Said } from "../../client/src/index.js";
 import { Proxy } from "../../test/proxy.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
@@ -176,6 +176,20 @@ suite("the screens in a browser", stop, () => {
     await button(page, "1 reply").waitFor();
     assert.deepEqual((await stored(bob, room.id)).slice(1).map(x => [x.text, x.thread ?? x.reply_to]),
       [["I do", seq], ["Where is the key?", seq]]);
+  });
+
+  it("timeline: an admin has a label in a large room", async () => {
+    const { ada, room } = await garden();
+    const crowd = await Promise.all(Array.from({ length: 40 }, (_, at) => node.token(`fan${at}`)
+      .then(({ name }) => ({ name, appId: `fan${at}` }))));
+    await node.backend.addMembers(room.id, { members: crowd.map(({ name }) => name) });
+    const last = crowd.sort((a, b) => userId(a.name) < userId(b.name) ? -1 : 1).at(-1)!; // No first page has it.
+    await (await node.device(last.appId)).sendMessage(room.id, { text: "Welcome" });
+    await room.changeMembers([last.name], { role: "admin" });
+    const page = await open(ada, { room: room.id });
+    await inTimeline(page, "admin").waitFor();
+    await room.changeMembers([last.name], { role: "member" });
+    await inTimeline(page, "admin").waitFor({ state: "detached" });
   });
 
   it("timeline: polls, link previews, locations and streamed answers", async () => {

@@ -42,8 +42,6 @@ export function Timeline({ room, begin, changes = [], ...contents }: Props) {
     .find(item => item.seq > readBefore && item.type !== "event" && item.sender !== chat.user);
   const [missedUpTo, setMissedUpTo] = useState(Infinity);
   useLayoutEffect(() => conversation.on("gap", ({ to }) => setMissedUpTo(to)), []);
-  const isFlat = surface.messageStyle === "flat";
-  useLayoutEffect(() => isFlat ? room.showMembers() : undefined, [isFlat]); // Their roles label the authors.
   const gapLine = (before: Shown | undefined, message?: Shown) =>
     before?.seq && before.seq <= missedUpTo && missedUpTo < (message?.seq || Infinity)
       ? <li key="gap" class="event gap">{t("fellBehind")}</li> : undefined;

@@ -1,7 +1,8 @@
 import { Component, Fragment, h } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 
 import type { Shown } from "../client.js";
+import { followAuthor } from "../people/authors.js";
 import { Avatar, hueOf } from "../people/avatar.js";
 import { opensCard } from "../people/card.js";
 import { handleOf } from "../people/names.js";
@@ -57,7 +58,10 @@ export function Author({ user, room, time, tabIndex = -1 }:
   { user: string; room?: Room; time?: number; tabIndex?: number }) {
   const session = useSession();
   const { isForVisitor, messageStyle } = useSurface();
-  const role = messageStyle !== "bubbles" && roleLabel(session, room, user);
+  const hasLabel = messageStyle !== "bubbles";
+  const [, render] = useState({});
+  useLayoutEffect(() => hasLabel && room ? followAuthor(room, user, () => render({})) : undefined, [hasLabel, user]);
+  const role = hasLabel && roleLabel(session, room, user);
   return (
     <button class="author" style={hueOf(user)} title={handleOf(user)} tabIndex={tabIndex}
       onClick={opensCard(user, room)} disabled={isForVisitor}>

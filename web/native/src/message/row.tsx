@@ -1,11 +1,11 @@
-import { memo, useState, type ReactElement, type ReactNode } from "react";
+import { memo, useEffect, useState, type ReactElement, type ReactNode } from "react";
 import { StyleSheet, View } from "react-native";
 
 import type { Shown } from "../../../client/src/index.js";
 import { tintsOf } from "../look/colors.js";
 import { Replaceable, useLook } from "../look/look.js";
 import { Avatar } from "../people/avatar.js";
-import { changeText, clock, dayName, errorText, hueFor, roleLabel, summary, t } from "../shared.js";
+import { changeText, clock, dayName, errorText, followAuthor, hueFor, roleLabel, summary, t } from "../shared.js";
 import { useChatState, useSharedRoom } from "../state.js";
 import { Action, layout } from "../ui/controls.js";
 import { alignedToEnd, Words } from "../ui/words.js";
@@ -102,7 +102,9 @@ export function AuthorFrame({ user, grouped, children }: { user: string; grouped
 
 function Author({ user }: { user: string }): ReactElement {
   const [state, { colors, isDark }] = [useChatState(), useLook()];
-  const role = roleLabel(state, useSharedRoom(useTimeline().conversation), user);
+  const [room, [, render]] = [useSharedRoom(useTimeline().conversation), useState({})];
+  useEffect(() => followAuthor(room, user, () => render({})), [room, user]);
+  const role = roleLabel(state, room, user);
   return (
     <View style={[layout.row, styles.author]}>
       <Words size="small" bold numberOfLines={1}
