@@ -32,12 +32,14 @@ suite("a deletion", fixture.stop, () => {
     await picture(ada, "deleted-room");
   });
 
-  test("an open direct chat becomes empty, and continues with the next message", async () => {
+  test("an open direct chat becomes empty, ends a reply, and continues with the next message", async () => {
     const { ada, bob, toAda } = await fixture.pair();
-    await ada.sees(".message", "hello");
+    await ada.page.locator(".message", { hasText: "hello" }).press("Enter");
+    await ada.choose("reply");
+    await ada.sees(".task", "hello");
     await backend("DELETE", `conversations/${toAda.id}`);
     await ada.row(bob.user).waitFor({ state: "detached" });
-    await ada.seesNo(".message", "hello");
+    await ada.seesNo("body", "hello");
     await picture(ada, "deleted-chat");
     await ada.write("again");
     await until(() => toAda.last?.text === "again");
