@@ -7,7 +7,6 @@ import * as DocumentPicker from "expo-document-picker";
 import * as FileSystem from "expo-file-system";
 import * as ImagePicker from "expo-image-picker";
 import { openDatabaseAsync } from "expo-sqlite";
-import drafts from "expo-sqlite/kv-store";
 import { connect } from "parley-chat";
 import { followAppState, followNetInfo } from "parley-chat/native";
 import { ChatLook, expoAdapters, Messenger } from "parley-chat/native-ui";
@@ -31,7 +30,7 @@ async function openChat() {
 }
 
 export const opening = openChat();
-const adapters = { ...expoAdapters({ Audio, Clipboard, DocumentPicker, FileSystem, ImagePicker }), drafts };
+const adapters = expoAdapters({ Audio, Clipboard, DocumentPicker, FileSystem, ImagePicker });
 
 function Chats() {
   return (

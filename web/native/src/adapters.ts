@@ -26,13 +26,6 @@ export interface Recorder {
   stop(): Promise<Attachment["file"]>;
 }
 
-/** The part of AsyncStorage, or of `expo-sqlite/kv-store`, that the screens use. */
-export interface DraftStorage {
-  getItem(key: string): Promise<string | null>;
-  setItem(key: string, value: string): Promise<unknown>;
-  removeItem(key: string): Promise<unknown>;
-}
-
 export interface Adapters {
   copy?: (text: string) => unknown;
   pickPhotos?: PickFiles;
@@ -44,6 +37,4 @@ export interface Adapters {
   record?: () => Promise<Recorder>;
   /** It gets only `http`, `https` and `mailto` links. By default the system opens them. */
   openLink?: (url: string) => unknown;
-  /** Keeps drafts when the app exits. */
-  drafts?: DraftStorage;
 }

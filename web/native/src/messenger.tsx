@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState, type ReactElement } from "react";
 import { BackHandler, Platform, View } from "react-native";
 
 import type { Conversation } from "../../client/src/index.js";
+import { useChat } from "../../client/src/react.js";
 import { ChatScreen, type ChatScreenProps } from "./conversation/chat_screen.js";
 import { ConversationList, type ConversationListProps } from "./list/conversation_list.js";
 import { useLook, WithLook } from "./look/look.js";
@@ -21,7 +22,11 @@ interface Place {
 
 /** The list, a conversation and its thread, for an app that has no navigator for them. */
 export function Messenger(props: MessengerProps): ReactElement {
-  return <WithLook><Stack {...props} /></WithLook>;
+  const chat = useChat();
+  const { conversation } = props.place ?? {};
+  // What one user has opened or searched for must not show to the next.
+  const place = conversation && conversation === chat.conversation(conversation.id) ? props.place : undefined;
+  return <WithLook><Stack key={`${chat.url} ${chat.user}`} {...props} place={place} /></WithLook>;
 }
 
 function Stack({ place, title, options, searchable, focused = true, ...shared }: MessengerProps): ReactElement {

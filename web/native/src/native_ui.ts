@@ -1,6 +1,6 @@
 // The entry point `parley-chat/native-ui`: screens for React Native (docs/build/react-native.md).
 
-export type { Adapters, DraftStorage, PickFiles, Playback, PlaybackStatus, Recorder } from "./adapters.js";
+export type { Adapters, PickFiles, Playback, PlaybackStatus, Recorder } from "./adapters.js";
 export { Composer, type ComposerProps } from "./composer/composer.js";
 export { ChatScreen, type ChatScreenProps } from "./conversation/chat_screen.js";
 export { Timeline, type TimelineProps } from "./conversation/timeline.js";

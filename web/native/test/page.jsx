@@ -30,11 +30,6 @@ const adapters = {
   record: async () => ({
     level: () => 0.3 + 0.6 * Math.random(), stop: async () => new File(["la la"], "voice.m4a", { type: "audio/mp4" }),
   }),
-  drafts: {
-    getItem: async key => localStorage.getItem(key),
-    setItem: async (key, value) => localStorage.setItem(key, value),
-    removeItem: async key => localStorage.removeItem(key),
-  },
 };
 without.forEach(name => delete adapters[name]);
 

@@ -1,24 +1,23 @@
-// Tells the list of a draft's changes, and keeps the drafts in the app's storage.
+// Tells the list of a draft's changes, and keeps the drafts in the chat's store, which a logout empties.
 
 import { useSyncExternalStore } from "react";
 
 import { inBackground, isLoggedOut, throttle, type ChatState } from "../../../client/src/internal.js";
-import type { DraftStorage } from "../adapters.js";
-import { useLook } from "../look/look.js";
+import type { Details } from "../../../client/src/store/store.js";
 import { useChatState } from "../state.js";
+
+/** DO NOT CHANGE: the drafts are one row of the table `details`, whose other keys are ids of conversations. */
+const rowKey = "ui-drafts";
+type Row = Details & { drafts?: [key: string, text: string][] };
 
 class Drafts {
   revision = 0;
   readonly #texts = new Map<string, string>();
   readonly #listeners = new Set<() => void>();
-  readonly #key: string;
   readonly #loaded: Promise<unknown>;
 
-  constructor(private readonly state: ChatState, private readonly storage: DraftStorage | undefined) {
-    const { chat } = state;
-    this.#key = `parley-drafts ${chat.url} ${chat.user}`;
+  constructor(private readonly state: ChatState) {
     this.#loaded = this.#load().catch(() => undefined);
-    chat.on("state", () => isLoggedOut(chat) && inBackground(this.#save()));
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -45,27 +44,30 @@ class Drafts {
   });
 
   async #load(): Promise<void> {
-    const stored = JSON.parse(await this.storage?.getItem(this.#key) ?? "[]") as [key: string, text: string][];
-    for (const [key, text] of stored)
-      if (!this.textOf(key) && !isLoggedOut(this.state.chat)) {
-        this.state.drafts.set(key, text);
+    const { chat, drafts } = this.state;
+    const [row]: Row[] = await chat.store.read("details", rowKey);
+    for (const [key, text] of isLoggedOut(chat) ? [] : row?.drafts ?? [])
+      if (!this.textOf(key)) {
+        drafts.set(key, text);
         this.changed(key);
       }
   }
 
+  /** The store of a chat that has ended may be empty already, and must stay so. */
   async #save(): Promise<void> {
     await this.#loaded;
-    const texts = isLoggedOut(this.state.chat) ? [] : [...this.#texts].filter(([, text]) => text);
-    await (texts.length > 0 ? this.storage?.setItem(this.#key, JSON.stringify(texts))
-      : this.storage?.removeItem(this.#key));
+    const { chat } = this.state;
+    const row: Row = { drafts: [...this.#texts].filter(([, text]) => text) };
+    if (chat.state.name !== "refused")
+      await chat.store.save([["details", rowKey, row.drafts![0] && row]]);
   }
 }
 
 const byState = new WeakMap<ChatState, Drafts>();
 
 export function useDrafts(): Drafts {
-  const [state, { adapters }] = [useChatState(), useLook()];
-  const drafts = byState.get(state) ?? new Drafts(state, adapters.drafts);
+  const state = useChatState();
+  const drafts = byState.get(state) ?? new Drafts(state);
   byState.set(state, drafts);
   useSyncExternalStore(drafts.subscribe, () => drafts.revision);
   return drafts;
