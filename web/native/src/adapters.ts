@@ -31,7 +31,7 @@ export interface Adapters {
   pickPhotos?: PickFiles;
   takePhoto?: PickFiles;
   pickFiles?: PickFiles;
-  /** Begins to play a URL. That of an encrypted voice note is a `data:` URL. */
+  /** Begins to play a URL. It is a `data:` URL, unless the voice note is large. */
   play?: (url: string, onStatus: (status: PlaybackStatus) => void) => Playback;
   /** Begins to record a voice note. */
   record?: () => Promise<Recorder>;

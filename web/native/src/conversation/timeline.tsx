@@ -114,8 +114,8 @@ function Messages({ at, focused = true, conversation, thread, onOpenThread, onOp
         </View>}
         <FlatList
           ref={list} inverted role="log" aria-live="off" aria-label={t("messages")} tabIndex={0}
-          data={newestFirst} renderItem={renderItem} initialNumToRender={15} ListHeaderComponent={Activity}
-          contentContainerStyle={!!thread && styles.belowRoot}
+          data={newestFirst} renderItem={renderItem} initialNumToRender={15} windowSize={11}
+          ListHeaderComponent={Activity} contentContainerStyle={!!thread && styles.belowRoot}
           keyboardShouldPersistTaps="handled" keyboardDismissMode="interactive"
           maintainVisibleContentPosition={
             { minIndexForVisible: 0, ...showsEnd && { autoscrollToTopThreshold: nearEnd } }}

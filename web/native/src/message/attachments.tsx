@@ -8,9 +8,9 @@ import { useLook } from "../look/look.js";
 import { filesOf, frameSize, numeral, showsAsPicture, sizeOfFile, t } from "../shared.js";
 import { layout } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
+import { isFetched, usePicture } from "../ui/media.js";
 import { Words } from "../ui/words.js";
 import { useOpenLink, useTimeline, type MessageProps } from "./context.js";
-import { isFetched, usePicture } from "./source.js";
 import { VoiceNote } from "./voice_note.js";
 
 const gap = 2;

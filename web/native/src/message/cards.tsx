@@ -10,6 +10,7 @@ import { coordinatesOf, mapSite, preview, t, targetOf } from "../shared.js";
 import { useChatState } from "../state.js";
 import { layout } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
+import { usePicture } from "../ui/media.js";
 import { Words } from "../ui/words.js";
 import { useOpenLink, useTimeline, type MessageProps } from "./context.js";
 
@@ -73,7 +74,7 @@ export function Annotations({ message }: MessageProps): ReactElement {
 
 /** The picture comes from the node. A site chooses its own title, so its host stands first. */
 function Preview({ message, item: { data, picture_url } }: MessageProps & { item: Annotation }): ReactElement | null {
-  const [{ chat }, openLink, [failed, setFailed]] = [useChatState(), useOpenLink(), useState(false)];
+  const [openLink, { uri, failed, onError }] = [useOpenLink(), usePicture({ url: picture_url })];
   const target = targetOf(textOf(data.url));
   return target?.protocol.startsWith("http") ? (
     <Card message={message} onPress={() => openLink(target.href)}>
@@ -83,8 +84,9 @@ function Preview({ message, item: { data, picture_url } }: MessageProps & { item
         {!!textOf(data.description)
           && <Words size="small" tone="faint" numberOfLines={3}>{textOf(data.description)}</Words>}
       </View>
-      {!!picture_url && !failed
-        && <Image source={{ uri: chat.link(picture_url) }} onError={() => setFailed(true)} style={styles.picture} />}
+      {!!picture_url && !failed && <View style={styles.picture}>
+        {!!uri && <Image source={{ uri }} onError={onError} style={layout.cover} />}
+      </View>}
     </Card>
   ) : null;
 }
@@ -111,6 +113,6 @@ const styles = StyleSheet.create({
   card: { flexDirection: "row", marginVertical: 3, borderRadius: 10, overflow: "hidden" },
   stripe: { width: 3 },
   lines: { flexGrow: 1, flexShrink: 1, paddingHorizontal: 10, paddingVertical: 7 },
-  picture: { width: 64, height: 64, margin: 8, borderRadius: 8 },
+  picture: { width: 64, height: 64, margin: 8, borderRadius: 8, overflow: "hidden" },
   marker: { alignSelf: "center", width: 40, height: 40, marginStart: 10, borderRadius: 20 },
 });

@@ -10,9 +10,9 @@ import { dateAndTime, galleryOf, previewOf, t } from "../shared.js";
 import { useChatState } from "../state.js";
 import { layout } from "../ui/controls.js";
 import { IconButton } from "../ui/icon.js";
+import { usePicture } from "../ui/media.js";
 import { Directed } from "../ui/screen.js";
 import { Words } from "../ui/words.js";
-import { usePicture } from "./source.js";
 
 const maxZoom = 8;
 const swipePoints = 50;
@@ -81,7 +81,8 @@ function touchOf({ nativeEvent: { touches: [first, second], pageX, pageY } }: Ge
 /** Two fingers zoom. One moves a zoomed picture, and otherwise swipes to the next. */
 function Stage({ file, zoom, onZoom, onSwipe }:
   { file: FileRef; zoom: number; onZoom: (zoom: number) => void; onSwipe: (by: number) => void }): ReactElement {
-  const { uri, failed, onError } = usePicture(file);
+  const [whole, small] = [usePicture(file), usePicture(file.thumbnail ?? {})];
+  const { uri, onError } = whole.uri ? whole : small; // Offline, the cache may have only the thumbnail.
   const [[shift, setShift], [size, setSize]] = [useState({ x: 0, y: 0 }), useState({ width: 0, height: 0 })];
   const gesture = useRef({ x: 0, y: 0, spread: 0, zoom, shift, hasPinched: false });
   const bounded = (value: number, side: number) => Math.sign(value) * Math.min(Math.abs(value), side * (zoom - 1) / 2);
@@ -106,7 +107,7 @@ function Stage({ file, zoom, onZoom, onSwipe }:
   return (
     <View style={[layout.centre, styles.stage]} onLayout={({ nativeEvent }) => setSize(nativeEvent.layout)}
       onStartShouldSetResponder={() => true} onResponderGrant={begin} onResponderMove={move} onResponderRelease={end}>
-      {failed && <Words role="alert" style={styles.dim}>{t("errorOther")}</Words>}
+      {whole.failed && !uri && <Words role="alert" style={styles.dim}>{t("errorOther")}</Words>}
       {!!uri && <Image source={{ uri }} accessible aria-label={inPlainOrder(file.name)} resizeMode="contain"
         onError={onError} style={[layout.cover, { transform }]} />}
     </View>

@@ -8,9 +8,9 @@ import { useLook } from "../look/look.js";
 import { barHeights, minutesAndSeconds, t } from "../shared.js";
 import { layout } from "../ui/controls.js";
 import { IconButton } from "../ui/icon.js";
+import { sourceOf } from "../ui/media.js";
 import { Directed, useAttempt, useToast } from "../ui/screen.js";
 import { Words } from "../ui/words.js";
-import { sourceOf } from "./source.js";
 
 const trackWidth = 144;
 const maxBars = 48;
@@ -33,7 +33,7 @@ export function Waveform({ heights, played }: { heights: number[]; played: numbe
 export function VoiceNote({ file }: { file: FileRef }): ReactElement {
   const [chat, { adapters }, attempt, toast] = [useChat(), useLook(), useAttempt(), useToast()];
   const [[playing, setPlaying], [ms, setMs]] = [useState(false), useState(0)];
-  /** It has no playback while its file is being decrypted. */
+  /** It has no playback while its file loads. */
   const session = useRef<{ playback?: Playback }>(undefined);
   const length = file.duration_ms!;
   const stop = () => {
@@ -60,7 +60,8 @@ export function VoiceNote({ file }: { file: FileRef }): ReactElement {
           return ended || failed ? stop() : setMs(positionMs);
         });
     } catch (error) {
-      stop();
+      if (session.current === own)
+        stop();
       throw error;
     }
   };
