@@ -3,14 +3,20 @@
 import { Platform } from "react-native";
 
 import type { Attachment } from "../../client/src/index.js";
+import { inBackground } from "../../client/src/internal.js";
 import { fileFrom } from "../../client/src/native.js";
 import type { Adapters } from "./adapters.js";
 
 interface FileSystem {
   File: new (uri: string) => {
+    uri: string;
     size: number;
+    bytes(): Promise<Uint8Array>;
+    write(content: string, options: { encoding: "base64" }): unknown;
+    delete(): void;
     open(): { offset: number | null; readBytes(length: number): Uint8Array | Promise<Uint8Array>; close(): void };
   };
+  Paths: { cache: { uri: string } };
 }
 
 type Picked<Asset> = Promise<{ assets: (Asset & { uri: string; mimeType?: string })[] | null }>;
@@ -18,20 +24,22 @@ type PickedPhotos = Picked<{ fileName?: string | null; width: number; height: nu
 type Permission = Promise<{ granted: boolean }>;
 
 interface ImagePicker {
-  launchImageLibraryAsync(options: { allowsMultipleSelection: boolean; quality: number }): PickedPhotos;
+  launchImageLibraryAsync(options: typeof fromLibrary): PickedPhotos;
   launchCameraAsync(options: { quality: number }): PickedPhotos;
   requestCameraPermissionsAsync(): Permission;
 }
 
+interface Player {
+  addListener(event: "playbackStatusUpdate",
+    listener: (status: { currentTime: number; didJustFinish: boolean; error?: string | null }) => void): unknown;
+  play(): void;
+  pause(): void;
+  seekTo(seconds: number): Promise<void>;
+  release(): void;
+}
+
 interface Audio {
-  createAudioPlayer(source: { uri: string }, options: { updateInterval: number }): {
-    addListener(event: "playbackStatusUpdate",
-      listener: (status: { currentTime: number; didJustFinish: boolean; error?: string | null }) => void): unknown;
-    play(): void;
-    pause(): void;
-    seekTo(seconds: number): Promise<void>;
-    release(): void;
-  };
+  createAudioPlayer(source: { uri: string }, options: { updateInterval: number }): Player;
   requestRecordingPermissionsAsync(): Permission;
   setAudioModeAsync(mode: { allowsRecording: boolean; playsInSilentMode: boolean }): Promise<void>;
   RecordingPresets: Record<string, { ios?: object; android?: object }>;
@@ -62,6 +70,8 @@ export interface ExpoModules {
 }
 
 const quality = 0.8;
+/** By default iOS returns HEIC, which most browsers cannot show. Expo's type for this mode is an enum. */
+const fromLibrary = { allowsMultipleSelection: true, quality, preferredAssetRepresentationMode: "compatible" as never };
 
 export function expoAdapters({ Audio, Clipboard, DocumentPicker, FileSystem, ImagePicker }: ExpoModules): Adapters {
   if (!FileSystem && (DocumentPicker ?? ImagePicker))
@@ -74,13 +84,12 @@ export function expoAdapters({ Audio, Clipboard, DocumentPicker, FileSystem, Ima
     copy: Clipboard && (text => Clipboard.setStringAsync(text)),
     pickFiles: DocumentPicker && (async () => (await DocumentPicker.getDocumentAsync({ multiple: true })).assets
       ?.map(({ uri, name, mimeType }) => fileAt(FileSystem!, uri, name, mimeType)) ?? []),
-    pickPhotos: ImagePicker
-      && (async () => photosOf(await ImagePicker.launchImageLibraryAsync({ allowsMultipleSelection: true, quality }))),
+    pickPhotos: ImagePicker && (async () => photosOf(await ImagePicker.launchImageLibraryAsync(fromLibrary))),
     takePhoto: ImagePicker && (async () => {
       await ensure(ImagePicker.requestCameraPermissionsAsync());
       return photosOf(await ImagePicker.launchCameraAsync({ quality }));
     }),
-    play: Audio && playerOf(Audio),
+    play: Audio && playerOf(Audio, FileSystem),
     record: Audio && FileSystem && recorderOf(Audio, FileSystem),
   };
 }
@@ -106,41 +115,73 @@ function fileAt({ File }: FileSystem, uri: string, name: string, type = "applica
   });
 }
 
-const setMode = (audio: Audio, allowsRecording: boolean) =>
-  audio.setAudioModeAsync({ allowsRecording, playsInSilentMode: true });
+/** A player must not change the mode during a recording, because that would end it on iOS. */
+let isRecording = false;
 
-const playerOf = (audio: Audio): Adapters["play"] => (uri, onStatus) => {
-  const player = audio.createAudioPlayer({ uri }, { updateInterval: 100 });
-  player.addListener("playbackStatusUpdate", ({ currentTime, didJustFinish, error }) =>
-    onStatus({ positionMs: currentTime * 1000, ended: didJustFinish, failed: !!error }));
-  player.play();
+const applyMode = (audio: Audio) => audio.setAudioModeAsync({ allowsRecording: isRecording, playsInSilentMode: true });
+
+let playedFiles = 0;
+
+/** On iOS expo-audio copies a `data:` URL into a file that it never deletes, so this makes a file of its own. */
+function temporaryFile({ File, Paths }: FileSystem, url: string) {
+  const [header, type = ""] = /^data:([^;,]*)[^,]*;base64,/.exec(url) ?? [];
+  if (!header)
+    return undefined;
+  const extension = { "audio/mpeg": "mp3", "audio/wav": "wav", "audio/ogg": "ogg", "audio/webm": "webm" }[type];
+  const file = new File(`${Paths.cache.uri}parley-voice-${++playedFiles}.${extension ?? "m4a"}`);
+  return { file, written: Promise.resolve(file.write(url.slice(header.length), { encoding: "base64" })) };
+}
+
+const playerOf = (audio: Audio, files: FileSystem | undefined): Adapters["play"] => (url, onStatus) => {
+  const { file, written } = files && temporaryFile(files, url) || {};
+  const opened = Promise.all([written, applyMode(audio)]).then(() => {
+    const player = audio.createAudioPlayer({ uri: file?.uri ?? url }, { updateInterval: 100 });
+    player.addListener("playbackStatusUpdate", ({ currentTime, didJustFinish, error }) =>
+      onStatus({ positionMs: currentTime * 1000, ended: didJustFinish, failed: !!error }));
+    return player;
+  });
+  const whenOpen = (action: (player: Player) => unknown) =>
+    opened.then(action).catch(() => onStatus({ positionMs: 0, failed: true }));
+  void whenOpen(player => player.play());
   return {
-    pause: () => player.pause(),
-    resume: () => player.play(),
-    seek: positionMs => void player.seekTo(positionMs / 1000),
-    release: () => player.release(),
+    pause: () => void whenOpen(player => player.pause()),
+    resume: () => void whenOpen(player => player.play()),
+    seek: positionMs => void whenOpen(player => player.seekTo(positionMs / 1000)),
+    release: () => inBackground(opened.then(player => player.release()).finally(() => file?.delete())),
   };
 };
 
-/** The preset records AAC, which browsers play too. */
-const recorderOf = (audio: Audio, files: FileSystem): Adapters["record"] => async () => {
+/** The preset records AAC, which browsers play too. The result is in memory, so no recording stays on the disk. */
+const recorderOf = (audio: Audio, { File }: FileSystem): Adapters["record"] => async () => {
   await ensure(audio.requestRecordingPermissionsAsync());
-  await setMode(audio, true);
   const preset = audio.RecordingPresets.HIGH_QUALITY!;
   const recorder = new audio.AudioModule.AudioRecorder({
     ...preset, ...Platform.OS === "ios" ? preset.ios : preset.android,
     numberOfChannels: 1, bitRate: 64_000, isMeteringEnabled: true,
   });
-  await recorder.prepareToRecordAsync();
-  recorder.record();
+  const release = () => {
+    recorder.release();
+    isRecording = false;
+    inBackground(applyMode(audio));
+  };
+  try {
+    isRecording = true;
+    await applyMode(audio);
+    await recorder.prepareToRecordAsync();
+    recorder.record();
+  } catch (error) {
+    release();
+    throw error;
+  }
   return {
     level: () => Math.min(1, 10 ** ((recorder.getStatus().metering ?? -Infinity) / 20)), // From decibels.
     async stop() {
-      await recorder.stop();
-      const uri = recorder.uri!;
-      recorder.release();
-      await setMode(audio, false);
-      return fileAt(files, uri, "voice.m4a", "audio/mp4");
+      const file = await recorder.stop().then(() => new File(recorder.uri!)).finally(release);
+      const bytes = await file.bytes().finally(() => file.delete());
+      return fileFrom({
+        name: "voice.m4a", type: "audio/mp4", size: bytes.length,
+        read: (from, length) => Promise.resolve(bytes.subarray(from, from + length)),
+      });
     },
   };
 };

@@ -1,6 +1,6 @@
 // Stands in for the modules of Expo that the adapters use.
 
-const files = { "file:///plan": "The plan", "file:///roses": "GIF89a", "file:///voice": "la la" };
+export const files = { "file:///plan": "The plan", "file:///roses": "GIF89a" };
 export const played = [];
 
 export const Clipboard = { setStringAsync: jest.fn(async () => true) };
@@ -8,15 +8,20 @@ export const Clipboard = { setStringAsync: jest.fn(async () => true) };
 export const FileSystem = {
   File: class {
     constructor(uri) {
-      this.bytes = Uint8Array.from(Buffer.from(files[uri]));
-      this.size = this.bytes.length;
+      Object.assign(this, { uri, size: files[uri]?.length ?? 0 });
     }
+
+    bytes = async () => Uint8Array.from(Buffer.from(files[this.uri]));
+    write = async (content, { encoding }) => void (files[this.uri] = Buffer.from(content, encoding).toString());
+    delete = () => void delete files[this.uri];
 
     open() {
       const handle = { offset: 0, close: () => undefined };
-      return Object.assign(handle, { readBytes: length => this.bytes.slice(handle.offset, handle.offset + length) });
+      const readBytes = async length => (await this.bytes()).slice(handle.offset, handle.offset + length);
+      return Object.assign(handle, { readBytes });
     }
   },
+  Paths: { cache: { uri: "file:///cache/" } },
 };
 
 export const DocumentPicker = {
@@ -32,16 +37,16 @@ export const ImagePicker = {
 const nothing = () => undefined;
 
 export const Audio = {
-  createAudioPlayer: ({ uri }) => ({ addListener: nothing, play: () => played.push(uri), release: nothing }),
+  createAudioPlayer: ({ uri }) => ({ addListener: nothing, play: () => played.push(files[uri]), release: nothing }),
   requestRecordingPermissionsAsync: async () => ({ granted: true }),
-  setAudioModeAsync: nothing,
+  setAudioModeAsync: async () => undefined,
   RecordingPresets: { HIGH_QUALITY: {} },
   AudioModule: {
     AudioRecorder: class {
       uri = "file:///voice";
       prepareToRecordAsync = nothing;
       record = nothing;
-      stop = nothing;
+      stop = async () => void (files[this.uri] = "la la");
       release = nothing;
       getStatus = () => ({ metering: -12 });
     },
