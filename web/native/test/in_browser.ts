@@ -323,6 +323,38 @@ suite("the screens in a browser", stop, () => {
     assert.equal(await box(page).inputValue(), "Not yet");
   });
 
+  it("composer: a reply ends when its message is recalled, erased or deleted", async () => {
+    const [ada, bob, eve] = await Promise.all([person("Ada"), person("Bob"), person("Eve")]);
+    const [room, direct] = [await ada.createRoom("Garden", [bob.user, eve.user]), bob.with(ada.user)];
+    const { seq } = await bob.conversation(room.id).send("Recalled");
+    await eve.conversation(room.id).send("Erased");
+    await direct.send("Deleted");
+    const page = await open(ada);
+    for (const [title, text, remove] of [
+      ["Garden", "Recalled", () => bob.conversation(room.id).recall(seq)],
+      ["Garden", "Erased", () => node.backend.eraseUser(`id:${eve.appId}`)],
+      ["Bob", "Deleted", () => node.backend.deleteConversation(direct.id)],
+    ] as const) {
+      await rowOf(page, title).click();
+      await act(page, text, "Reply");
+      await page.getByText(/^Replying to/).waitFor();
+      await remove();
+      await becomes(() => page.getByText(new RegExp(`^(Replying to|${text}$)`)).count(), 0);
+      await button(page, "Back").click();
+    }
+  });
+
+  it("composer: an edit ends a recording for good", async () => {
+    const { ada, room } = await garden();
+    await ada.conversation(room.id).send("Mine");
+    const page = await open(ada, { room: room.id });
+    await button(page, "Record a voice message").click();
+    await page.getByRole("timer").waitFor();
+    await act(page, "Mine", "Edit");
+    await button(page, "Cancel").click();
+    await button(page, "Record a voice message").waitFor();
+  });
+
   it("actions: a member copies, recalls, reports and blocks, and gets nothing of a moderator's", async () => {
     const { ada, bob, room } = await garden();
     await room.send("Buy now");

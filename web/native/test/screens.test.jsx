@@ -1,23 +1,22 @@
 import { webcrypto } from "node:crypto";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 
 import { configure, fireEvent, render, screen, waitFor } from "@testing-library/react-native";
 import { openDatabaseAsync } from "expo-sqlite";
-import drafts from "expo-sqlite/kv-store";
 import { connect } from "parley-chat";
 import { fileFrom } from "parley-chat/native";
-import { ChatLook, ChatScreen } from "parley-chat/native-ui";
+import { ChatLook, ChatScreen, Messenger } from "parley-chat/native-ui";
 import { ChatProvider } from "parley-chat/react";
 import * as sealed from "parley-chat/sealed";
 import { sqliteStore } from "parley-chat/store";
 import { startNode } from "parley-chat/testing";
-import { DeviceEventEmitter, StyleSheet } from "react-native";
+import { DeviceEventEmitter, StyleSheet, Text } from "react-native";
 
 import { Proxy } from "../../test/proxy";
 import { timeout } from "../../test/wait";
 import { Chats, openChat } from "../node_modules/.readme/app";
-import { Clipboard, played } from "./expo_mocks";
+import { Clipboard, files as phoneFiles, played } from "./expo_mocks";
 
 let mockFolder;
 jest.mock("@react-native-community/netinfo", () => ({ addEventListener: () => () => undefined }), { virtual: true });
@@ -25,11 +24,6 @@ jest.mock("expo-sqlite", () => ({
   openDatabaseAsync: name =>
     jest.requireActual("../../client/test/support/expo_sqlite").openDatabaseAsync(`${mockFolder}/${name}`),
 }), { virtual: true });
-jest.mock("expo-sqlite/kv-store", () => {
-  const items = new Map();
-  return { items, getItem: async key => items.get(key), setItem: async (...item) => items.set(...item),
-    removeItem: async key => items.delete(key) };
-}, { virtual: true });
 jest.mock("react-native-safe-area-context", () => ({
   SafeAreaProvider: ({ children }) => children, useSafeAreaInsets: () => ({ top: 47, bottom: 34, left: 0, right: 0 }),
 }), { virtual: true });
@@ -122,7 +116,7 @@ test("the README's app starts offline with history and names, and sends later", 
   expect((await stored()).map(x => x.text)).toEqual(["Grüße 🌷", "Thanks"]);
 });
 
-test("the example app copies, picks, records, plays and keeps drafts through Expo's modules", async () => {
+test("the example app copies, picks, records and plays through Expo's modules", async () => {
   const { name, token } = await node.token("Ada");
   Object.assign(process.env,
     { EXPO_PUBLIC_PARLEY_URL: node.url, EXPO_PUBLIC_PARLEY_USER: name, EXPO_PUBLIC_PARLEY_TOKEN: token });
@@ -153,10 +147,111 @@ test("the example app copies, picks, records, plays and keeps drafts through Exp
     [["plan.txt", 8], ["roses.gif", 6], ["voice.m4a", 5]]);
   await pressIcon("Play");
   await becomes(() => played.length, 1);
-  expect(await (await fetch(played[0])).text()).toBe("la la");
+  expect(played).toEqual(["la la"]);
+  await screen.unmount();
+  await becomes(() => Object.keys(phoneFiles), ["file:///plan", "file:///roses"]);
+});
 
-  await fireEvent.changeText(screen.getByLabelText("Message"), "Not yet");
-  await becomes(() => [...drafts.items.values()].some(x => x.includes("Not yet")), true);
+const messengerOf = (chat, look) =>
+  <ChatProvider chat={chat}><ChatLook {...look}><Messenger /></ChatLook></ChatProvider>;
+const isOnDisk = text => readdirSync(mockFolder).map(name => `${mockFolder}/${name}`)
+  .some(path => statSync(path).isFile() && readFileSync(path).includes(text));
+
+test("a draft survives a restart, and goes with a logout that no screen sees", async () => {
+  await render(screenOf(await start()));
+  await fireEvent.changeText(await screen.findByLabelText("Message"), "Not yet");
+  await becomes(() => isOnDisk("Not yet"), true);
+  await quit();
+  await render(screenOf(await start()));
+  await screen.findByDisplayValue("Not yet");
+  await screen.unmount();
+  await quit();
+  await (await start()).logout();
+  await quit();
+  expect(isOnDisk("Not yet")).toBe(false);
+});
+
+test("the next user sees neither the open chat nor the draft of the last", async () => {
+  await render(messengerOf(await start()));
+  await press("Garden");
+  await fireEvent.changeText(await screen.findByLabelText("Message"), "Not yet");
+  opened.push(await openChat(proxy.url, await node.userName("Bob"), loginOf("Bob")));
+  await screen.rerender(messengerOf(opened.at(-1).chat));
+  expect(screen.queryByLabelText("Message")).toBeNull();
+  await press("Garden");
+  expect((await screen.findByLabelText("Message")).props.value).toBe("");
+});
+
+const gifOf = (text, size = 0) => Buffer.concat([Buffer.from(`GIF89a\x01\0\x01\0${text}`)], size || undefined);
+const fileOf = (name, type, content) =>
+  fileFrom({ name, type, size: content.length, read: async (at, count) => content.subarray(at, at + count) });
+const shownUris = () => screen.container.queryAll(x => x.type === "Image").map(x => x.props.source.uri);
+
+async function startBob() {
+  opened.push({ chat: connect(node.url, { user: await node.userName("Bob"), login: loginOf("Bob") }) });
+  return opened.at(-1).chat;
+}
+
+test("an offline start shows pictures and avatars, and plays a voice note", async () => {
+  const sender = await startBob();
+  const garden = await sender.createRoom("Roses", [await node.userName("Ada")]);
+  await garden.setPicture(gifOf("room"));
+  const { sha256 } = await sender.upload(fileOf("me.gif", "image/gif", gifOf("avatar")));
+  await sender.setProfile({ avatar: `file:${sha256}` });
+  await garden.sendFile(fileOf("rose.gif", "image/gif", gifOf("photo")), { width: 1, height: 1 });
+  await garden.sendFile(fileOf("voice.m4a", "audio/mp4", Buffer.from("la la")), { duration_ms: 1000 });
+  const gifs = () => [...new Set(shownUris())].filter(uri => uri.startsWith("data:image/gif"))
+    .map(uri => atob(uri.split(",")[1]).slice(10)).sort();
+  for (const down of [false, true]) {
+    await quit();
+    proxy.down = down;
+    const play = jest.fn(() => ({ release: () => undefined }));
+    await render(messengerOf(await start(), { adapters: { play } }));
+    await press("Roses");
+    await becomes(gifs, ["avatar", "photo", "room"]);
+    await pressIcon("Play");
+    await becomes(() => play.mock.calls[0]?.[0], `data:audio/mp4;base64,${btoa("la la")}`);
+  }
+});
+
+test("at most 32 MB of pictures are in memory, and the others load from their links", async () => {
+  const garden = (await startBob()).conversation(room);
+  for (let i = 0; i < 5; ++i)
+    await garden.sendFile(fileOf(`${i}.gif`, "image/gif", gifOf(i, 7e6)), { width: 1, height: 1 });
+  opened.push({ chat: connect(node.url, { user: await node.userName("Ada"), login: loginOf("Ada") }) });
+  await render(screenOf(opened.at(-1).chat));
+  await becomes(() => shownUris().flatMap(uri => /^(data:image\/gif|http)/.exec(uri)?.[0] ?? []).sort(),
+    [...Array(4).fill("data:image/gif"), "http"]);
+});
+
+test("the labels, colours, language and `renderContent` of release 1.1 still apply", async () => {
+  await ada.sendMessage(room, { text: "Mine" });
+  const { time } = await bob.sendMessage(room, { text: "When?", poll: { options: ["Monday", "Friday"] } });
+  const labels = { send: "Skicka", edit: "Ändra", message: "Meddelande", cancel: "Avbryt", discard: "Släng" };
+  const renderContent = ({ poll }) => poll && <Text>{poll.options.join(" or ")}</Text>;
+  await render(
+    <ChatLook lang="sv" labels={labels} colors={{ background: "#000000", surface: "#222222", text: "#ffffff" }}>
+      {screenOf(await start(), { renderContent, pickFiles })}
+    </ChatLook>);
+  await screen.findByText("Monday or Friday");
+  expect(screen.queryByText("Monday")).toBeNull();
+  await screen.findAllByText(new Date(time / 1000).toLocaleTimeString("sv", { timeStyle: "short" }));
+
+  await press("Mine");
+  const backgroundOf = x => StyleSheet.flatten(x.props.style)?.backgroundColor ?? backgroundOf(x.parent);
+  expect(backgroundOf(await screen.findByText("Ändra"))).toBe("#000000");
+  await press("Ändra");
+  await screen.findByText("Ändra");
+  await screen.findByLabelText("Skicka");
+  await pressIcon("Avbryt");
+
+  proxy.goDown();
+  await pressIcon("Attach files");
+  await screen.findByLabelText("Släng");
+  await fireEvent.changeText(screen.getByPlaceholderText("Meddelande"), "Later");
+  await pressIcon("Skicka");
+  await press("Later");
+  await screen.findByText("Avbryt");
 });
 
 test("the composer rises above the keyboard, which covers the lower inset", async () => {

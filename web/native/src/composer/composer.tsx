@@ -45,7 +45,7 @@ function useLowerInset(): number {
 
 /** A user who may not write gets a box only for an edit. */
 function Frame({ conversation, thread, prepareFile = prepareInPage, ...rest }: ComposerProps): ReactElement {
-  const [state, room, { colors, labels }] = [useChatState(), useSharedRoom(conversation), useLook()];
+  const [state, room, { colors, labels, appLabels }] = [useChatState(), useSharedRoom(conversation), useLook()];
   const prepare = useRef(prepareFile);
   useEffect(() => void (prepare.current = prepareFile));
   const composer = useObserved(useMemo(() =>
@@ -57,7 +57,7 @@ function Frame({ conversation, thread, prepareFile = prepareInPage, ...rest }: C
     <View style={[styles.frame, { borderColor: colors.line, paddingBottom: useLowerInset() }]}>
       {!reason && (composer.mayWrite || composer.editing) ? <Box {...rest} composer={composer} thread={thread} />
         : <Words role="status" size="medium" tone="faint" style={styles.readOnly}>
-          {reason ? t(reason) : labels.readOnly}
+          {appLabels.readOnly ?? (reason ? t(reason) : labels.readOnly)}
         </Words>}
     </View>
   );
@@ -65,7 +65,7 @@ function Frame({ conversation, thread, prepareFile = prepareInPage, ...rest }: C
 
 function Box({ composer, thread, pickFiles, onSend }:
   Omit<ComposerProps, "conversation"> & { composer: ComposerState }): ReactElement {
-  const [{ colors, labels, adapters, isRtl }, attempt] = [useLook(), useAttempt()];
+  const [{ colors, labels, appLabels, adapters, isRtl }, attempt] = [useLook(), useAttempt()];
   const { draft, draft: { task }, text, editing, files, suggestions, canSend, mayAttach, room } = composer;
   const [mode, setMode] = useState<"attaching" | "recording">();
   const input = useRef<ComponentRef<typeof TextInput>>(null);
@@ -87,7 +87,9 @@ function Box({ composer, thread, pickFiles, onSend }:
   };
   const toggleSources = () => sources.length === 1 ? attach(sources[0]!) : setMode(mode ? undefined : "attaching");
   const mayRecord = !!adapters.record && mayAttach && !editing;
-  const hint = files.length > 0 ? t("caption") : thread ? t("replyInThread") : labels.message;
+  if (mode === "recording" && !mayRecord) // Or the microphone would start again after an edit.
+    setMode(undefined);
+  const hint = appLabels.message ?? t(files.length > 0 ? "caption" : thread ? "replyInThread" : "message");
   const forApp = () => ({
     conversation: room.conversation, thread, text, canSend, send,
     insert: (piece: string) => composer.setText(composer.text + piece),
@@ -99,7 +101,7 @@ function Box({ composer, thread, pickFiles, onSend }:
     {files.length > 0 && <StagedFiles composer={composer} />}
     {mode === "attaching" && sources.length > 0 && <Sources sources={sources} onPick={attach} />}
     <View style={[styles.line, sources.length === 0 && styles.withoutSources]}>
-      {mode === "recording" && mayRecord ? <Recording onEnd={() => setMode(undefined)} onSend={note => {
+      {mode === "recording" ? <Recording onEnd={() => setMode(undefined)} onSend={note => {
         composer.sendFiles([note]);
         onSend?.();
       }} /> : <>
@@ -117,8 +119,8 @@ function Box({ composer, thread, pickFiles, onSend }:
         <Replaceable part="composerButtons" data={forApp}>
           {mayRecord && !composer.hasContent
             ? <IconButton name="mic" label={t("record")} onPress={() => setMode("recording")} />
-            : <IconButton filled name={editing ? "check" : "send"} label={editing ? t("save") : labels.send}
-              disabled={!canSend} onPress={send} />}
+            : <IconButton filled name={editing ? "check" : "send"}
+              label={appLabels.send ?? t(editing ? "save" : "send")} disabled={!canSend} onPress={send} />}
         </Replaceable>
       </>}
     </View>

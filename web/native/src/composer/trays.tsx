@@ -14,13 +14,13 @@ import { Icon, IconButton, type IconName } from "../ui/icon.js";
 import { Words } from "../ui/words.js";
 
 export function TaskLine({ task: { kind, message }, onCancel }: { task: Task; onCancel: () => void }): ReactElement {
-  const [{ people: { nameOf } }, { labels }] = [useChatState(), useLook()];
+  const [{ people: { nameOf } }, { labels, appLabels }] = [useChatState(), useLook()];
   return (
     <View style={styles.task}>
       <Icon name={kind} tone="accent" />
       <View role="status" style={layout.fill}>
         <Words size="small" bold tone="accent" numberOfLines={1}>
-          {kind === "edit" ? t("editing") : t("replyingTo", nameOf(message.sender))}
+          {appLabels[kind] ?? (kind === "edit" ? t("editing") : t("replyingTo", nameOf(message.sender)))}
         </Words>
         <Words size="small" tone="faint" numberOfLines={1}>{preview(message, nameOf, 160)}</Words>
       </View>
@@ -49,7 +49,7 @@ export function Suggestions({ items, onPick }: { items: Suggestion[]; onPick: (i
 }
 
 export function StagedFiles({ composer }: { composer: Composer }): ReactElement {
-  const [{ uploads }, { colors, labels }] = [useChatState(), useLook()];
+  const [{ uploads }, { colors, labels, appLabels }] = [useChatState(), useLook()];
   return (
     <ScrollView horizontal role="group" aria-label={t("attached")} keyboardShouldPersistTaps="always"
       showsHorizontalScrollIndicator={false} contentContainerStyle={styles.files}>
@@ -65,7 +65,7 @@ export function StagedFiles({ composer }: { composer: Composer }): ReactElement 
                 <Words size="tiny" tone="faint">{sizeOfFile(file)}</Words>
               </>}
             </View>
-            <IconButton name="close" size={16} label={t("remove", name)}
+            <IconButton name="close" size={16} label={appLabels.discard ?? t("remove", name)}
               onPress={() => uploads.unstage(composer.key, staged)} />
           </View>
         );

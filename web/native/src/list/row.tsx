@@ -98,7 +98,7 @@ function Line({ tone = "faint", fixed, children }:
 }
 
 /** Without a text it is a dot. */
-export function Badge({ label, text, muted }: { label: string; text?: string; muted?: boolean }): ReactElement {
+function Badge({ label, text, muted }: { label: string; text?: string; muted?: boolean }): ReactElement {
   const backgroundColor = useLook().colors[muted ? "faint" : "accent"];
   return (
     <View accessible role="img" aria-label={label}

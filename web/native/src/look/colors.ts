@@ -31,8 +31,16 @@ const palettes = {
 };
 
 export function colorsOf(theme: "light" | "dark", given: Partial<Colors> = {}): Required<Colors> {
-  const colors = { ...palettes[theme], ...given };
-  return { ...colors, onAccent: colors.onAccent ?? colors.background };
+  const { background, surface } = { ...palettes[theme], ...given };
+  // The theme's other backgrounds may not suit the app's text, as when a dark app runs on a light system.
+  const matching = (given.background ?? given.text) && { raised: background, line: surface, mention: surface };
+  return { ...palettes[theme], onAccent: background, ...matching, ...given };
+}
+
+/** Undefined unless the colour is written as `#rgb` or `#rrggbb`. */
+export function isDarkColor(color: string): boolean | undefined {
+  const digits = /^#(\w)\w(\w)\w(\w)\w$|^#(\w)(\w)(\w)$/.exec(color)?.slice(1).filter(Boolean);
+  return digits && digits.reduce((sum, digit) => sum + parseInt(digit, 16), 0) < 24;
 }
 
 /** The colours of a name, and of the avatar with its initial. */

@@ -18,7 +18,9 @@ function followTexts(listener: () => void): () => void {
 /** Loads the language, and returns a number that rises when its texts have changed. */
 export function useLanguage(lang: string | undefined, texts: Partial<Texts> | undefined): number {
   const [owner] = useState({});
-  useLayoutEffect(() => setAppTexts(owner, texts && { [lang ?? "en"]: texts }), [lang, texts]);
+  // With an empty catalog, a language that the chat lacks still decides the formats and the direction.
+  useLayoutEffect(() => setAppTexts(owner, (lang ?? texts) ? { [lang ?? "en"]: texts ?? {} } : undefined),
+    [lang, texts]);
   useLayoutEffect(() => () => setAppTexts(owner, undefined), []);
   useLayoutEffect(() => {
     if (!lang)

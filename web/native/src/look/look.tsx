@@ -6,7 +6,7 @@ import { I18nManager, useColorScheme } from "react-native";
 import type { Texts } from "../../../chat/src/texts/contract.js";
 import type { Adapters } from "../adapters.js";
 import { direction } from "../shared.js";
-import { colorsOf, type Colors } from "./colors.js";
+import { colorsOf, isDarkColor, type Colors } from "./colors.js";
 import { defaultLabels, type Labels } from "./labels.js";
 import { useLanguage } from "./language.js";
 import type { PartComponents, PartData } from "./parts.js";
@@ -39,11 +39,14 @@ export interface ChatLookProps {
 }
 
 function lookOf(props: ChatLookProps, theme: "light" | "dark") {
+  const colors = colorsOf(theme, props.colors);
   return {
-    isDark: theme === "dark",
+    isDark: isDarkColor(colors.background) ?? theme === "dark",
     isRtl: props.lang ? direction() === "rtl" : !!I18nManager.isRTL,
-    colors: colorsOf(theme, props.colors),
+    colors,
     labels: { ...defaultLabels(), ...props.labels },
+    /** For places that have a more exact text by default. */
+    appLabels: props.labels ?? {},
     parts: props.parts ?? {},
     adapters: props.adapters ?? {},
     insets: { top: 0, bottom: 0, left: 0, right: 0, ...props.insets },

@@ -20,14 +20,16 @@ import { RichText } from "./rich_text.js";
 export function Bubble({ message, quoted }: MessageProps & { quoted: Shown | undefined }): ReactElement {
   const [{ chat, people: { nameOf } }, { colors, parts }] = [useChatState(), useLook()];
   const { conversation, thread, openMenu, renderContent } = useTimeline();
-  const { location, forwarded, kind, poll, annotations } = message;
+  const { location, forwarded, kind } = message;
+  const replaced = renderContent?.(message) ?? undefined;
+  const { poll, annotations } = replaced === undefined ? message : {};
   const [own, warning, files, pictures] =
     [message.sender === chat.user, warningOf(message), filesOf(message), picturesOf(message)];
   const { width } = usePictureSizes(pictures);
   const text = files.length > 0 ? message.text
     : kind ? message.summary ?? t("unknownMessage") : message.text ?? contentText(message, nameOf);
-  const isEmoji = isLoneEmoji(message) && !warning;
-  const content = renderContent?.(message) ?? (location ? <PlaceCard message={message} />
+  const isEmoji = isLoneEmoji(message) && !warning && replaced === undefined;
+  const content = replaced ?? (location ? <PlaceCard message={message} />
     : isEmoji ? <Words style={styles.emoji}>{text}</Words>
       : !!text && <RichText text={text} spans={message.mention_spans} names={mentionedNames(message)} />);
   const hasQuote = !!message.reply_to && message.reply_to !== thread;

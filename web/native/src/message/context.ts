@@ -17,7 +17,7 @@ export interface MessageOptions {
   onOpenThread?: (root: number) => void;
   /** It takes the place of the picture viewer, and of opening a file's link. A sealed document needs it. */
   onOpenFile?: (file: FileRef) => void;
-  /** Replaces the text of a message, unless it returns undefined. */
+  /** Replaces the text of a message, with its poll and link previews, unless it returns undefined. */
   renderContent?: (message: Shown & Said) => ReactNode;
 }
 

@@ -18,7 +18,7 @@ import { ReactionPicker } from "./reactions.js";
 
 export function MessageMenu({ message, onClose }: MessageProps & { onClose: () => void }): ReactElement {
   const [state, { conversation, thread, onOpenThread }] = [useChatState(), useTimeline()];
-  const [room, { labels, adapters: { copy } }] = [useSharedRoom(conversation), useLook()];
+  const [room, { labels, appLabels, adapters: { copy } }] = [useSharedRoom(conversation), useLook()];
   const { chat, people: { nameOf } } = state;
   const { seq, sender, waiting, location } = message;
   const offers = offersOf(state, room, message);
@@ -45,7 +45,8 @@ export function MessageMenu({ message, onClose }: MessageProps & { onClose: () =
     sender !== chat.user
       && reportItem("reportMessage", (...report) => reportMessage(conversation, message, ...report),
         conversation.sealed),
-    waiting && { icon: "trash", label: waiting.refused ? labels.discard : t("unschedule"), danger: true,
+    waiting && { icon: "trash", danger: true,
+      label: waiting.refused ? labels.discard : appLabels.cancel ?? t("unschedule"),
       run: () => waiting.refused ? chat.drop(waiting.key) : chat.cancel(waiting.key) },
     !waiting && (offers.recall || offers.clearLive) && { icon: "trash", label: labels.recall, danger: true,
       opens: confirmation(labels.recall, t("recallWarning"), { label: labels.recallForAll, run: recall }) },
