@@ -3,7 +3,6 @@
 
 import { useEffect, useState } from "react";
 
-import { toBase64 } from "../../../client/src/capnp/base64.js";
 import type { Chat, Thumbnail } from "../../../client/src/index.js";
 import type { ChatState } from "../../../client/src/internal.js";
 import { useConnection } from "../../../client/src/react.js";
@@ -19,20 +18,29 @@ const maxFileBytes = 8e6;
 /** Also bounds the number of pictures. */
 const minBytes = 50_000;
 /** A multiple of three, so that the pieces' Base64 can be joined. */
-const pieceBytes = 30_000;
+const pieceBytes = 6000;
 
 /** Whether the file's link does not give its plain bytes: it is sealed, or works only with a viewer token. */
 export const isFetched = (chat: Chat, file: Medium): boolean => chat.isViewer || !!file.key;
 
-/** Returns a URL from which a picture or a player gets the plain bytes. A file above `room` is left at its link. */
-export async function sourceOf(chat: Chat, file: Medium, room = maxFileBytes): Promise<string> {
-  const blob = isFetched(chat, file) || (file.size ?? 0) <= room ? await chat.media(file as Thumbnail) : undefined;
+async function dataUrlOf(chat: Chat, file: Medium): Promise<string | undefined> {
+  const blob = await chat.media(file as Thumbnail);
   if (!blob)
-    return file.url!.startsWith("/") ? chat.link(file.url!) : file.url!;
+    return undefined;
   const bytes = new Uint8Array(await blob.arrayBuffer());
-  const pieces = Array.from({ length: Math.ceil(bytes.length / pieceBytes) },
-    (_, at) => toBase64(bytes.subarray(at * pieceBytes, (at + 1) * pieceBytes)));
+  const pieces = Array.from({ length: Math.ceil(bytes.length / pieceBytes) }, (_, at) =>
+    btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at * pieceBytes, (at + 1) * pieceBytes)) as string));
   return `data:${blob.type || file.type};base64,${pieces.join("")}`;
+}
+
+/**
+ * Returns a URL from which a picture or a player gets the plain bytes. That is the file's link if it exceeds `room`,
+ * or if React Native is too old to encode it.
+ */
+export async function sourceOf(chat: Chat, file: Medium, room = maxFileBytes): Promise<string> {
+  const encoded = isFetched(chat, file) ? await dataUrlOf(chat, file)
+    : (file.size ?? 0) <= room && await dataUrlOf(chat, file).catch(() => undefined);
+  return encoded || (file.url!.startsWith("/") ? chat.link(file.url!) : file.url!);
 }
 
 interface Held {
