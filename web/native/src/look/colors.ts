@@ -26,7 +26,7 @@ const palettes = {
   },
   dark: {
     background: "#16181d", surface: "#2a2e38", own: "#29365c", text: "#e8eaef", faint: "#adb5c4", accent: "#9db4ff",
-    danger: "#ff9d96", line: "#323743", raised: "#23272f", mention: "#3d3319",
+    danger: "#ff9d96", line: "#323743", raised: "#1c1f26", mention: "#3d3319",
   },
 };
 

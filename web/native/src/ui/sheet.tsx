@@ -111,7 +111,7 @@ const styles = StyleSheet.create({
   backdrop: { flex: 1, justifyContent: "flex-end", alignItems: "center", backgroundColor: "#00000073" },
   sheet: { flexShrink: 1, width: "100%", maxWidth: 560, paddingTop: 16,
     borderTopStartRadius: 22, borderTopEndRadius: 22 },
-  text: { paddingHorizontal: 20, paddingTop: 2, paddingBottom: 6 },
+  text: { paddingHorizontal: 20, paddingTop: 2, paddingBottom: 6, marginBottom: 0 },
   item: { minHeight: 48, flexDirection: "row", alignItems: "center", gap: 16, paddingHorizontal: 20 },
   buttons: { gap: 8, paddingHorizontal: 20, paddingTop: 12, paddingBottom: 8 },
 });

@@ -10,6 +10,9 @@ const sizes = {
   large: { fontSize: 17, lineHeight: 22 },
 };
 
+/** A text with `numberOfLines` is clipped, which would cut off the dots below Arabic letters. */
+const deep = { paddingBottom: 3, marginBottom: -3 };
+
 interface WordsProps extends TextProps {
   tone?: keyof Colors;
   size?: keyof typeof sizes;
@@ -27,7 +30,7 @@ export const alignedToEnd = (isRtl: boolean): TextStyle =>
 export function Words({ tone = "text", size = "body", bold, natural, style, ...rest }: WordsProps): ReactElement {
   const { colors, isRtl } = useLook();
   const own: TextStyle = { ...sizes[size], color: colors[tone], fontWeight: bold ? "600" : "400" };
-  return <Text {...rest} style={[own, !natural && alignedToStart(isRtl), style]} />;
+  return <Text {...rest} style={[own, !natural && alignedToStart(isRtl), !!rest.numberOfLines && deep, style]} />;
 }
 
 /** Keeps a name or a text from changing the direction of the line around it. */
