@@ -39,7 +39,7 @@ suite("a deletion", fixture.stop, () => {
     await ada.sees(".task", "hello");
     await backend("DELETE", `conversations/${toAda.id}`);
     await ada.row(bob.user).waitFor({ state: "detached" });
-    await ada.seesNo("body", "hello");
+    await ada.seesNo(".message, .task", "hello");
     await picture(ada, "deleted-chat");
     await ada.write("again");
     await until(() => toAda.last?.text === "again");
