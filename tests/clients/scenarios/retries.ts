@@ -21,6 +21,15 @@ export const retries: Scenario[] = [{
     assert.deepEqual([seq, proxy.failures], [1, []]);
   },
 }, {
+  rule: "S15", claim: "a proxy's 403 or 405 rejects a file at once", needs: "outbox",
+  async run({ ada, proxy, bob }) {
+    for (const status of [403, 405]) {
+      proxy.failures.push([status, "<html>no</html>"]);
+      await assert.rejects((await ada.queueFile(`@${bob.name}`, `${status}.txt`)).done);
+    }
+    assert.equal(proxy.requests.length, 2);
+  },
+}, {
   rule: "R15", claim: "a deleted chat is not polled, also after a restart", needs: "cache", slow: true,
   async run(stage) {
     const { conversation } = await write(stage.bob, stage.ada, "before the first login");

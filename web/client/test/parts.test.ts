@@ -69,6 +69,23 @@ test("an upload has the right hash around each slice and part, and lets timers r
   }
 });
 
+test("an upload waits for a proxy's Retry-After, or until it is aborted", async () => {
+  const file = fileFrom({ type: "", size: 0, read: () => Promise.resolve(new Uint8Array()) });
+  const busy = (seconds: number) => new Response("busy", { status: 503, headers: { "Retry-After": `${seconds}` } });
+  const responses = [busy(2), new Response('{"stored": true}')];
+  const begun = performance.now();
+  await upload(file, () => Promise.resolve(responses.shift()!));
+  assert.ok(performance.now() - begun >= 2000);
+
+  const controller = new AbortController();
+  const fetch = (_: string, { signal }: RequestInit) => {
+    signal!.throwIfAborted();
+    setImmediate(() => controller.abort());
+    return Promise.resolve(busy(60));
+  };
+  await assert.rejects(upload(file, fetch, { signal: controller.signal }), { name: "AbortError" });
+});
+
 test("messages are handed over in order, each once", () => {
   const incoming = new Incoming(4);
   assert.deepEqual([5, 7, 5, 6].map(seq => seqs(incoming.add(said(seq), 0))), [[5], [], [], [6, 7]]);

@@ -1,10 +1,10 @@
 // Carries the calls of `Backend` over HTTP: adds the key, repeats what is safe to repeat, and throws refusals.
 
-import { ParleyError, type ErrorCode } from "../index.js";
+import { ParleyError } from "../index.js";
 import { backendRetries, backendTimeout, longestWait } from "../limits.js";
-import { throwIfAborted } from "../util/abort.js";
+import { pause, throwIfAborted } from "../util/abort.js";
 import { backoff, randomId } from "../util/basics.js";
-import { isTransient, retryAfterOf } from "../wire/http_errors.js";
+import { failureOf, parseJson, problemIn } from "../wire/http_errors.js";
 import type { Problem } from "./types.js";
 
 export interface BackendOptions {
@@ -58,12 +58,8 @@ export class BackendError extends ParleyError {
   readonly problem: Problem | undefined;
 
   constructor(response: Response, problem?: Problem) {
-    const { status, statusText } = response;
-    const retryable = problem ? !!problem.retryable : isTransient(status);
-    super(problem?.code as ErrorCode | undefined ?? (retryable ? "retry" : "malformed"),
-      problem?.title ?? `the answer is not from a node: HTTP ${status} ${statusText}`.trim(), retryable,
-      retryAfterOf(response), problem?.stopped);
-    this.status = status;
+    super(...failureOf(response, problem));
+    this.status = response.status;
     this.problem = problem;
   }
 }
@@ -91,26 +87,7 @@ export async function* pages<P extends { next?: string | number }>(load: (page?:
   } while (next);
 }
 
-/** Ends early if `signal` aborts. */
-const pause = (ms: number, signal?: AbortSignal) => new Promise<void>(resolve => {
-  const end = () => {
-    clearTimeout(timer);
-    signal?.removeEventListener("abort", end);
-    resolve();
-  };
-  const timer = setTimeout(end, ms);
-  signal?.addEventListener("abort", end);
-});
-
 const isStream = (bytes?: Upload) => typeof bytes === "object" && "getReader" in bytes;
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
 
 export class Transport {
   readonly #url: string;
@@ -167,9 +144,9 @@ export class Transport {
       const text = await response.text();
       if (isText && response.ok)
         return text;
-      const answer = parse(text) as Problem | undefined;
+      const answer = parseJson(text);
       if (!response.ok || (text && !answer))
-        throw new BackendError(response, answer?.code && answer.title ? answer : undefined);
+        throw new BackendError(response, problemIn<Problem>(answer));
       return answer;
     } catch (thrown) {
       if (thrown instanceof BackendError)

@@ -1,6 +1,6 @@
 import { backendRetries, longestWait } from "../limits.js";
-import { throwIfAborted } from "../util/abort.js";
-import { backoff, delay } from "../util/basics.js";
+import { pause, throwIfAborted } from "../util/abort.js";
+import { backoff } from "../util/basics.js";
 import { interrupted } from "../wire/errors.js";
 import { errorOf } from "../wire/http_errors.js";
 import { blobOf, hasBlobs } from "./source.js";
@@ -26,6 +26,6 @@ export async function download(url: string, signal?: AbortSignal, needsBytes?: b
     throwIfAborted(signal);
     if (!error.retryable || failures === backendRetries || error.retryAfterMs > longestWait)
       throw error;
-    await delay(error.retryAfterMs + backoff(failures));
+    await pause(error.retryAfterMs + backoff(failures), signal);
   }
 }

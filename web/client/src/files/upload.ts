@@ -1,10 +1,11 @@
 // Uploads a file over HTTP, in parts. After a broken connection it resumes from what the node holds.
 
-import { hashSliceBytes, longestHashing, maxUnanswered, maxUnauthorized, partBytes } from "../limits.js";
-import { throwIfAborted } from "../util/abort.js";
+import { hashSliceBytes, longestHashing, longestWait, maxUnanswered, maxUnauthorized, partBytes } from "../limits.js";
+import { pause, throwIfAborted } from "../util/abort.js";
 import { backoff, delay, steadyTime } from "../util/basics.js";
 import { isHidden } from "../util/page.js";
-import { ParleyError, type Problem } from "../wire/errors.js";
+import { ParleyError } from "../wire/errors.js";
+import { failureOf, parseJson, problemIn } from "../wire/http_errors.js";
 import { pick } from "../wire/messages.js";
 import type { FileRef, Picture, Recording } from "../wire/types.js";
 import { Sha256 } from "./sha256.js";
@@ -72,18 +73,22 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: Progress): Pr
   // An empty part only asks how much the node holds.
   for (let from = 0, length = 0, failures = 0, unauthorized = 0, unanswered = 0; ;) {
     const body = await file.slice(from, from + length).arrayBuffer();
+    let wait = 0;
     try {
       const response = await fetch(`files/${sha256}?size=${size}&from=${from}`,
         { method: "PUT", headers, body, signal: options.signal });
       if (response.status === 413) // A proxy answers without JSON.
         throw new ParleyError("too_large", "too large");
-      const answer = await response.json() as Problem & { title: string; held: number; stored: boolean };
-      if (!response.ok && !(answer.code && answer.title))
-        throw new Error(`a proxy answers with HTTP ${response.status}`);
+      if (!response.ok) {
+        const problem = problemIn(parseJson(await response.text()));
+        const [code, text, retryable, retryAfterMs] = failureOf(response, problem);
+        wait = Math.min(retryAfterMs!, longestWait);
+        if (!problem)
+          throw retryable ? new Error(text) : new ParleyError(code, text);
+        throw new ParleyError(code, text, response.status === 401 ? ++unauthorized < maxUnauthorized : retryable);
+      }
+      const answer = await response.json() as { held: number; stored: boolean };
       unanswered = 0;
-      if (!response.ok)
-        throw new ParleyError(answer.code, answer.title,
-          response.status === 401 ? ++unauthorized < maxUnauthorized : answer.retryable);
       options.onProgress?.(answer.stored ? 1 : answer.held / size);
       if (answer.stored)
         return { name, type, size, sha256 };
@@ -99,7 +104,7 @@ async function uploadBytes(file: NamedBlob, fetch: Fetch, options: Progress): Pr
       if (unanswered === maxUnanswered)
         throw new ParleyError("retry", `the node is online, but the upload does not reach it: ${String(error)}`, true);
       length = 0;
-      await delay(backoff(failures++));
+      await pause(wait + backoff(failures++), options.signal);
     }
   }
 }

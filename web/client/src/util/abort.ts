@@ -7,6 +7,17 @@ export function withTimeout<T>(ms: number, action: (signal: AbortSignal) => Prom
   return action(controller.signal).finally(() => clearTimeout(timer));
 }
 
+/** Ends early if `signal` aborts. */
+export const pause = (ms: number, signal?: AbortSignal): Promise<void> => new Promise(resolve => {
+  const end = () => {
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", end);
+    resolve();
+  };
+  const timer = setTimeout(end, ms);
+  signal?.addEventListener("abort", end);
+});
+
 export const reasonOf = (signal: AbortSignal): unknown =>
   signal.reason ?? Object.assign(new Error("aborted"), { name: "AbortError" });
 
