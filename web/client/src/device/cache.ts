@@ -11,7 +11,9 @@ import { getOrAdd, ignore, withKey } from "../util/basics.js";
 import { rethrowRetryable, type ErrorCode } from "../wire/errors.js";
 import { includesUpTo, removeBefore, removeReplaced, type Records } from "../wire/fold.js";
 import { conversationId, normalize } from "../wire/ids.js";
-import { beginsStay, changesPast, hidesMembers, leaversIn, namesIn, outdatedBy, targetOf } from "../wire/messages.js";
+import {
+  beginsStay, changesPast, hidesMembers, leaversIn, namesDeleted, namesIn, outdatedBy, targetOf,
+} from "../wire/messages.js";
 import { allPins } from "../wire/pins.js";
 import { firstOwnSeq } from "../wire/stays.js";
 import type {
@@ -19,7 +21,7 @@ import type {
   RoomInfo, Said,
 } from "../wire/types.js";
 import type { ConversationList } from "./conversation_list.js";
-import { namesDeleted, PeopleCheck } from "./people_check.js";
+import { PeopleCheck } from "./people_check.js";
 import type { Receiver } from "./receiver.js";
 import type { Session } from "./session.js";
 

@@ -5,8 +5,8 @@ import type { PeopleCache } from "../store/people_cache.js";
 import type { Store } from "../store/store.js";
 import { ignore } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
-import { namesIn } from "../wire/messages.js";
-import type { Happened, Message } from "../wire/types.js";
+import { namesDeleted, namesIn } from "../wire/messages.js";
+import type { Message } from "../wire/types.js";
 import type { Session } from "./session.js";
 
 /** In microseconds. No conversation may tell of an erased user, so all profiles are checked at this interval. */
@@ -14,8 +14,6 @@ const checkEvery = 86_400e6;
 
 /** It stands in `doubted` of the identity for all names. */
 const everybody = "";
-
-export const namesDeleted = (x: Message): boolean => [x.sender, ...(x as Happened).members ?? []].includes("(deleted)");
 
 export class PeopleCheck {
   #session: Session;

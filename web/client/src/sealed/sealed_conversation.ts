@@ -2,7 +2,7 @@
 
 import { toBase64 } from "../capnp/base64.js";
 import { ParleyError, rethrowRetryable } from "../wire/errors.js";
-import { filesOf, pick } from "../wire/messages.js";
+import { deletedName, filesOf, pick } from "../wire/messages.js";
 import { envelopeOf, unreadable, unreadableLines } from "../wire/protection.js";
 import type { Content, Revision, Said, SealedBody, Unreadable } from "../wire/types.js";
 import { bytesOf, unlessRefused } from "./bad_input.js";
@@ -14,9 +14,6 @@ import { hex, need, refusing, unhex, type Bytes } from "./mls/bytes.js";
 import { pause } from "./mls/pace.js";
 import { Repeats } from "./repeats.js";
 import { Turns } from "./turns.js";
-
-/** The name that a node gives as the sender when the account is gone. */
-const deletedUser = "(deleted)";
 
 const lines: Record<Unreadable["why"], string> = {
   ...unreadableLines,
@@ -88,7 +85,7 @@ export class SealedConversation {
     await pause();
     const target = record.type === "revision" ? record.target : record.edited ? seq : 0;
     return await unlessRefused(() => refusing(() => {
-      need(sender === deletedUser || this.#context.people.idOf(sender) === sender_id, "the name is another user's");
+      need(sender === deletedName || this.#context.people.idOf(sender) === sender_id, "the name is another user's");
       return open(key, bytesOf(body), { conversation: unhex(this.log.conversation), target, sender: unhex(sender_id) });
     })) ?? "invalid";
   }

@@ -1,5 +1,4 @@
-/** Stands for the name of an account that was deleted, and for the title of such a room. No request takes it. */
-export const deletedName = "(deleted)";
+import { deletedName } from "../wire/messages.js";
 
 /** Whether the node has made the name from an app's id. Such a name means nothing to people. */
 export function isDerived(name: string): boolean {

@@ -1,9 +1,10 @@
 import type { Chat, Contact, Conversation, Presence, Profile } from "../index.js";
 import { delay, ignore } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
+import { deletedName } from "../wire/messages.js";
 import { ifRetryable, inBackground } from "./background.js";
 import { Loaded } from "./loaded.js";
-import { deletedName, handleOf, inPlainOrder } from "./names.js";
+import { handleOf, inPlainOrder } from "./names.js";
 import { Observable, type Stop } from "./observable.js";
 
 /** A node pushes changes of profiles as best it can, and an older one not at all. */

@@ -95,9 +95,15 @@ export const atTime = (x: Message, now: number): Message =>
 
 export const clientId = (x?: { device?: string; counter?: string | number }): string => `${x?.device} ${x?.counter}`;
 
-/** The users whom a record names. A deleted account has no name that a request takes. */
-export const namesIn = (x: Message): string[] =>
-  [x.sender, ...x.type === "event" ? x.members : []].filter(name => name && name !== "(deleted)");
+/** Stands for the name of an account that was deleted, and for the title of such a room. No request takes it. */
+export const deletedName = "(deleted)";
+
+const allNamesIn = (x: Message) => [x.sender, ...x.type === "event" ? x.members : []];
+
+/** The users whom a record names, without deleted accounts. */
+export const namesIn = (x: Message): string[] => allNamesIn(x).filter(name => name && name !== deletedName);
+
+export const namesDeleted = (x: Message): boolean => allNamesIn(x).includes(deletedName);
 
 /** Whether a stay of the user in a room begins with this message. */
 export const beginsStay = (x: Message, user: string): boolean =>
