@@ -114,6 +114,18 @@ suite("profiles", () => Promise.all([node.remove(), rm(folder, { recursive: true
     assert.equal(await chat.media(chat.profiles.get("nobody")), undefined);
   });
 
+  it("that a screen shows together take one request, also beside a bad name", async t => {
+    const users = await Promise.all(Array.from({ length: 6 }, () => User.create(node)));
+    const [names, later] = [users.slice(0, 3).map(x => x.name), users.slice(3).map(x => x.name)];
+    const { chat } = await open(await User.create(node), node.url);
+    await until(() => chat.state.name === "online");
+    const [people, { mock }] = [new People(chat), t.mock.method(chat, "people")];
+    await Promise.all(names.map(name => people.awaitProfile(name)));
+    assert.deepEqual(mock.calls.map(x => x.arguments[0]), [names]);
+    await Promise.all(["no name!", ...later].map(name => people.awaitProfile(name)));
+    assert.deepEqual([...names, ...later].filter(name => !chat.profiles.has(name)), []);
+  });
+
   const screens: Record<string, (chat: Chat, room: string, name: string) => () => void> = {
     "a view": (chat, room) => chat.conversation(room).view({ with: ["people"] }).subscribe(ignore),
     "a live list": chat => new LiveList(chat, { with: ["people"] }).subscribe(ignore),

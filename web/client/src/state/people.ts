@@ -1,4 +1,4 @@
-import type { Chat, Contact, Conversation, Presence, Profile } from "../index.js";
+import type { Chat, Contact, Conversation, ParleyError, Presence, Profile } from "../index.js";
 import { delay, ignore } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
 import { deletedName } from "../wire/messages.js";
@@ -30,6 +30,8 @@ export class People extends Observable {
   readonly #requestedAt = new Map<string, number>();
   readonly #wanted: string[] = [];
   #wantedLoaded: Promise<void> | undefined;
+  /** The next `people` request, which takes names until the next microtask. */
+  #batch: { names: string[]; done: Promise<unknown> } | undefined;
   #hasContacts = false;
   /** The names under which the user and the contacts appear, as `looks` gives them. */
   #friendNames: Set<string> | undefined;
@@ -211,10 +213,29 @@ export class People extends Observable {
   async #loadProfile(name: string): Promise<void> {
     const { chat } = this;
     if (chat.state.compact)
-      await chat.people([name]);
+      await this.#askInBatch(name);
     if (!chat.state.compact || !this.#isGiven(name))
       await chat.profile(name);
     this.#loaded.add(name);
+  }
+
+  /** The node refuses a whole request for one bad name, so each name is then asked for alone. */
+  async #askInBatch(name: string): Promise<void> {
+    if (!this.#batch || this.#batch.names.length === namesPerRequest) {
+      const names: string[] = [];
+      const done = Promise.resolve().then(() => {
+        this.#batch = undefined;
+        return this.chat.people(names);
+      });
+      this.#batch = { names, done };
+    }
+    const { names, done } = this.#batch;
+    names.push(name);
+    await done.catch((error: ParleyError) => {
+      if (error.retryable || names.length === 1)
+        throw error;
+      return this.chat.people([name]);
+    });
   }
 
   #setPresence(presence: Presence): void {
