@@ -65,6 +65,15 @@ suite("a live list", () => node.remove(), () => {
     assert.deepEqual([titles(list), list.get().hasMore], [names, false]);
   });
 
+  it("adds a whole page to the rows that came from the store", async () => {
+    const user = await User.create(node);
+    for (let i = 0; i < 270; ++i)
+      await user.http("POST", "rooms", { title: `${i}` });
+    await becomes(async () => (await user.http<{ total: number }>("GET", "conversations")).total, 270);
+    const list = await follow(await Client.online(node, {}, user), { limit: 20 });
+    assert.deepEqual([await list.more(256), titles(list).length], [false, 270]);
+  });
+
   it("comes from the store without a connection, and catches up after the login", async () => {
     const [user, [bob]] = await userWithChats(1) as [User, [User]];
     const ada = await Client.online(node, {}, user);

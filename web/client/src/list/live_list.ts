@@ -108,7 +108,7 @@ export class LiveList {
     if (this.#next?.page)
       await this.#load(limit, this.#next.page);
     else if (this.#next)
-      await this.#begin(this.get().conversations.length + limit);
+      await this.#begin(this.get().conversations.length + Math.min(limit, maxListPageRows));
     return !!this.#next;
   });
 
@@ -231,9 +231,10 @@ export class LiveList {
     });
   }
 
+  /** The node cannot continue behind a row of the cache, so its pages begin with the rows that are shown already. */
   async #begin(limit: number): Promise<void> {
     if (!await this.#takeFromCache(limit).catch(ignore))
-      await this.#load(limit);
+      await this.#load(limit, undefined, this.#next ? limit : 0);
   }
 
   /** The device reads the changes of its stored list at each login. Returns false if that list is not enough. */
@@ -265,8 +266,16 @@ export class LiveList {
     return this.#loading = this.#loading.then(job, job);
   }
 
-  async #load(limit: number, page?: string): Promise<void> {
-    const rows = await this.#chat.list({ ...this.#options, limit: Math.min(limit, maxListPageRows), page });
+  /** Reads one page, and further ones until it has `least` rows. */
+  async #load(limit: number, page?: string, least = 0): Promise<void> {
+    const rows: Conversation[] = [];
+    let next = page;
+    do {
+      const some =
+        await this.#chat.list({ ...this.#options, limit: Math.min(limit - rows.length, maxListPageRows), page: next });
+      rows.push(...some);
+      next = some.next;
+    } while (next && rows.length < least);
     if (this.#chat.state.code === "logged_out")
       return;
     rows.forEach(row => this.#known.add(row));
@@ -274,7 +283,7 @@ export class LiveList {
       rows.forEach(row => this.#foundTitles.add(row.title));
     // A message may have moved the last row up meanwhile.
     const after = rows.flatMap(row => row.info ?? []).sort(byPlace).at(-1) ?? this.#next?.after;
-    this.#next = rows.next && after ? { page: rows.next, after } : undefined;
+    this.#next = next && after ? { page: next, after } : undefined;
     namesOf(rows).forEach(name => this.#asked.add(name));
     if (!page)
       this.#isCurrent = this.#chat.state.name === "online";
