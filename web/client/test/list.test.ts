@@ -88,6 +88,13 @@ suite("a live list", () => node.remove(), () => {
     await becomes(() => list.get().totals.muted_unread, 1);
   });
 
+  it("has pages and totals that show when they are partial", async t => {
+    const { chat } = await Client.online(node);
+    assert.deepEqual([(await chat.list()).partial, (await chat.totals()).partial], [undefined, undefined]);
+    t.mock.method(chat, "request", () => Promise.resolve({ conversations: [], partial: true }));
+    assert.deepEqual([(await chat.list()).partial, (await chat.totals()).partial], [true, true]);
+  });
+
   it("reports why it cannot load", async () => {
     const ada = await Client.online(node);
     await ada.chat.close();

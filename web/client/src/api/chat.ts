@@ -14,7 +14,7 @@ import { ChatCore } from "./chat_core.js";
 import type { Conversation } from "./conversation.js";
 
 export type ListTotals = Required<Pick<ListPage, "total" | "unread" | "muted_unread" | "mentions">>
-  & Pick<ListPage, "thread_mentions">;
+  & Pick<ListPage, "thread_mentions" | "partial">;
 
 /** A page that has `next` may be short. */
 export interface OpenRooms {
@@ -32,8 +32,11 @@ export interface ListOptions extends ListFilter, Extras {
 export class Chat extends ChatCore {
   // -- conversations -----------------------------------------------------------------------------
 
-  /** A page of the user's conversations. Without a connection, the first page comes from the store. */
-  async list(options: ListOptions = {}): Promise<Conversation[] & { next?: string }> {
+  /**
+   * A page of the user's conversations. Without a connection, the first page comes from the store. With `partial`, a
+   * part of the cluster is unavailable, and its rows may be out of date.
+   */
+  async list(options: ListOptions = {}): Promise<Conversation[] & Pick<ListPage, "next" | "partial">> {
     const { which = "shown" } = options;
     const online = await (this.wasOffline ? within(listPatience, this.settled()) : this.settled());
     const answer = (online || options.page || this.state.name === "refused")
@@ -43,21 +46,24 @@ export class Chat extends ChatCore {
           if (options.page || !error.retryable)
             throw error;
         });
-    const { conversations, next }: ListPage = answer || {
+    const { conversations, next, partial }: ListPage = answer || {
       conversations: (await this.loadList())
         .filter(x => which !== (x.hidden ? "shown" : "hidden") && passes(x, options))
         .sort((a, b) => +b.pinned - +a.pinned || sortTimeOf(b) - sortTimeOf(a)).slice(0, options.limit),
     };
     if (answer && options.with?.includes("data"))
       conversations.forEach(row => this.conversation(row.conversation).takeData(row));
-    return Object.assign(conversations.map(x => this.conversation(x.conversation)), next && { next });
+    return Object.assign(conversations.map(x => this.conversation(x.conversation)), next && { next },
+      partial && { partial });
   }
 
   /** For a badge: the number of shown conversations that pass a filter, and of their unread messages. */
   async totals(filter?: ListFilter): Promise<ListTotals> {
-    const { total, unread, muted_unread, mentions, thread_mentions } =
+    const { total, unread, muted_unread, mentions, thread_mentions, partial } =
       await this.request<ListTotals>("conversations", { ...filter, limit: 1 });
-    return { total, unread, muted_unread, mentions, ...thread_mentions && { thread_mentions } };
+    return {
+      total, unread, muted_unread, mentions, ...thread_mentions && { thread_mentions }, ...partial && { partial },
+    };
   }
 
   /** The number that notifications put on the app's icon. It is 0 while the user has no push token. */

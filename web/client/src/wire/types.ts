@@ -94,6 +94,8 @@ export interface FoundPage<Next> {
   messages: Message[];
   next?: Next;
   people?: json.Profile[];
+  /** In a search of all conversations: a part of the cluster is unavailable, and is left for the last pages. */
+  partial?: boolean;
 }
 
 /** A conversation in the user's list. */
