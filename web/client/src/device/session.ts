@@ -1,4 +1,4 @@
-// Keeps a device logged in: connects, detects dead connections, and reconnects (docs/build/clients.md, "Coming back").
+// Keeps a device logged in: connects, detects dead connections, and reconnects (docs/build/clients.md, "Reconnecting").
 
 import { clockLeap, maxSilence, pingTimeout, pingTimeoutOnWake } from "../limits.js";
 import type { Identity } from "../store/store.js";

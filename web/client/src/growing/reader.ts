@@ -1,4 +1,4 @@
-// Puts the pieces of growing messages together (docs/build/clients.md, "Growing messages").
+// Puts the pieces of growing messages together (docs/build/clients.md, "Streamed messages").
 
 import type { Chat } from "../api/chat.js";
 import { growingAskAgainAfter, growingForgottenAfter, maxGrowing, stopAgainAfter } from "../limits.js";

@@ -1,4 +1,4 @@
-// Writes one message in pieces (docs/build/clients.md, "Growing messages"). One request is on its way at a time.
+// Writes one message in pieces (docs/build/clients.md, "Streamed messages"). One request is on its way at a time.
 
 import type { Chat } from "../api/chat.js";
 import type { Conversation } from "../api/conversation.js";

@@ -18,7 +18,7 @@ class _Text {
   var isMissing = false;
 }
 
-/// Puts the pieces of one conversation together (docs/build/clients.md, "Growing messages").
+/// Puts the pieces of one conversation together (docs/build/clients.md, "Streamed messages").
 class GrowingReader extends Live {
   GrowingReader(super.session, this._id);
 

@@ -9,7 +9,7 @@ import 'sealed_conversations.dart';
 import 'session.dart';
 import 'tasks.dart';
 
-/// Writes one message in pieces (docs/build/clients.md, "Growing messages"). Its place has its reply and thread.
+/// Writes one message in pieces (docs/build/clients.md, "Streamed messages"). Its place has its reply and thread.
 class GrowingWriter {
   GrowingWriter(this._session, this._sealed, this._to, this._place, this._isStoppable);
 

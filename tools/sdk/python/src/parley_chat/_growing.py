@@ -1,4 +1,4 @@
-"""Writes and reads messages in pieces (docs/build/clients.md, "Growing messages")."""
+"""Writes and reads messages in pieces (docs/build/clients.md, "Streamed messages")."""
 
 import asyncio
 import contextlib

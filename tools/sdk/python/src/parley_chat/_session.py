@@ -1,4 +1,4 @@
-"""Keeps a device logged in (docs/build/clients.md, "Coming back")."""
+"""Keeps a device logged in (docs/build/clients.md, "Reconnecting")."""
 
 import asyncio
 import contextlib

@@ -14,7 +14,7 @@ public struct GrowingText: Hashable, Identifiable, Sendable {
     public var id: String { senderId + counter }
 }
 
-/// Puts the pieces of one conversation together (docs/build/clients.md, "Growing messages").
+/// Puts the pieces of one conversation together (docs/build/clients.md, "Streamed messages").
 @ChatActor
 final class GrowingReader: Live {
     private final class Text {

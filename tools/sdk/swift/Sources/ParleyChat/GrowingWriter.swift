@@ -1,4 +1,4 @@
-/// Writes one message in pieces (docs/build/clients.md, "Growing messages").
+/// Writes one message in pieces (docs/build/clients.md, "Streamed messages").
 @ChatActor
 final class GrowingWriter: Listener {
     private let session: Session

@@ -38,7 +38,7 @@ protocol Listener: AnyObject, Sendable {
     func receive(_ frame: ServerFrame)
 }
 
-/// Keeps a device logged in (docs/build/clients.md, "Coming back").
+/// Keeps a device logged in (docs/build/clients.md, "Reconnecting").
 @ChatActor
 final class Session {
     var me: Identity

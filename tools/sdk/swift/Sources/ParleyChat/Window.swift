@@ -1,4 +1,4 @@
-/// A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Windows").
+/// A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Paginated views").
 ///
 /// The calls that page return when `state` has the page. Without a connection they return with what the cache has,
 /// and the rest follows later. A window closes by itself when the app holds neither it nor one of its streams.

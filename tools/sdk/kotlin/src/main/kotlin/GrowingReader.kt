@@ -15,7 +15,7 @@ data class GrowingText(
     val isStoppable: Boolean,
 )
 
-/** Puts the pieces of one conversation together (docs/build/clients.md, "Growing messages"). */
+/** Puts the pieces of one conversation together (docs/build/clients.md, "Streamed messages"). */
 internal class GrowingReader(session: Session, private val id: String) : Live(session) {
     private class Text(val first: Piece) {
         var bytes = ByteString.EMPTY

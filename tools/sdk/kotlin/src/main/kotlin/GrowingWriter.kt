@@ -16,7 +16,7 @@ import parley.chat.model.Sent
 import parley.chat.model.ServerFrame
 import kotlin.random.Random
 
-/** Writes one message in pieces (docs/build/clients.md, "Growing messages"). [place] has its reply and thread. */
+/** Writes one message in pieces (docs/build/clients.md, "Streamed messages"). [place] has its reply and thread. */
 internal class GrowingWriter(
     private val session: Session,
     private val sealed: SealedConversations,

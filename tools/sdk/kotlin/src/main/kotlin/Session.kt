@@ -38,7 +38,7 @@ internal class Identity(
     var clockOffset: Long = 0,
 )
 
-/** Keeps a device logged in (docs/build/clients.md, "Coming back"). */
+/** Keeps a device logged in (docs/build/clients.md, "Reconnecting"). */
 internal class Session(
     private val url: String,
     private val user: String,

@@ -15,7 +15,7 @@ import java.io.Closeable
 import java.util.concurrent.CompletableFuture
 
 /**
- * A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Windows").
+ * A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Paginated views").
  *
  * The calls that page return when [states] has the page. Without a connection they return with what the cache has,
  * and the rest follows later.
