@@ -14,7 +14,7 @@ let package = Package(
         .target(
             name: "ParleyChat",
             dependencies: ["ParleyModels", .target(name: "ParleySQLite", condition: .when(platforms: [.linux]))],
-            path: "\(sources)/ParleyChat"),
+            path: "\(sources)/ParleyChat", resources: [.copy("PrivacyInfo.xcprivacy")]),
         .target(name: "ParleyModels", path: "\(sources)/ParleyModels"),
         .systemLibrary(name: "ParleySQLite", path: "\(sources)/ParleySQLite"),
     ]
