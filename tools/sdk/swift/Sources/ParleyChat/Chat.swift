@@ -170,7 +170,10 @@ public final class Chat: Listener {
     }
 
     private func start() throws {
-        let parts: [any Live] = [cache.list, cache, cache.people, cache.watchedRooms, marks, pushToken, presences]
+        let parts: [any Live] = [
+            cache.list, cache, cache.people, ProfileCheck(session, rows, cache.people), cache.watchedRooms, marks,
+            pushToken, presences,
+        ]
         try requireOpen()  // A part may have found a damaged row.
         outbox.deleteUnusedCopies()
         outbox.onStored = { [weak self] entry, sent in

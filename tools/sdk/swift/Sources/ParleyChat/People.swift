@@ -30,6 +30,16 @@ final class People: Live {
 
     var isStale: Bool { !wanted.isEmpty }
 
+    /// The names of the stored profiles that nothing has shown on this connection.
+    var unconfirmed: [String] { profiles.keys.filter { !shown.contains($0) } }
+
+    /// Takes the response to a request for these stored profiles.
+    func confirm(_ names: [String], _ found: [Profile]) {
+        for name in names where profiles[name] != nil && !shown.contains(name) {
+            if let profile = found.first(where: { $0.name == name }) { put(profile) } else { forget(name) }
+        }
+    }
+
     /// Returns the known profiles of the users whom `records` of a conversation name, and of these `members`.
     func show(_ id: String, _ records: [Message], _ members: [String]) -> [String: Profile] {
         let named = places(records, members)
@@ -92,6 +102,7 @@ final class People: Live {
         expected.remove(profile.name)
         wanted[profile.name] = nil
         if shown.contains(profile.name) { return put(profile) }
+        if profiles[profile.name] != nil { put(profile) }
         if pushed.count >= Limits.maxCachedProfiles { pushed = [:] }
         pushed[profile.name] = profile
     }

@@ -17,6 +17,7 @@ enum Key {
     static let cachedNames = "cache/names/"
     static let cachedPin = "cache/pin/"
     static let cachedProfile = "cache/profile/"
+    static let profilesChecked = "cache/profiles-checked"
     static let cachedCan = "cache/can/"
     static let cachedMembers = "cache/members/"
 }

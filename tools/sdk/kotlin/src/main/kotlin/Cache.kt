@@ -22,6 +22,7 @@ internal class Cache(
 ) : Live(session) {
     val media: MediaCache = MediaCache(disk, ::storedLinks)
     val people = People(session, rows, media)
+    val profileCheck = ProfileCheck(session, rows, people)
     val list = ConversationList(session, rows, this)
     val watchedRooms = WatchedRooms(session, this)
 

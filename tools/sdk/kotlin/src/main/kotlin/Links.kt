@@ -12,6 +12,7 @@ import parley.chat.model.ServerFrame
 private const val HALF_DAY = 43_200L
 private const val MAX_SIGNED_LINKS = 10_000
 private const val TICKET = "ticket="
+private val ticketValue = Regex("(?<=[?&]$TICKET)[^&]*")
 private val mediaPath = Regex("""/v1/(?:conversations/([0-9a-f]{32})/messages/(\d+)/file|users/@([^/]+)/avatar)""")
 
 /** The address of a file, a thumbnail or a picture on the node. [owner] is the id of its conversation or user. */
@@ -59,7 +60,7 @@ internal class LinkSigner(private val user: String, private val now: () -> Long)
     private fun withNewTicket(text: String): String? {
         val link = Link.of(text) ?: return null
         val proof = "${link.owner}/${link.seq}/$until".encodeUtf8().hmacSha256(key ?: return null).substring(0, 16)
-        return text.replace(Regex("(?<=[?&]$TICKET)[^&]*")) { "$user~$device~$until~${proof.hex()}" }
+        return text.replace(ticketValue) { "$user~$device~$until~${proof.hex()}" }
     }
 }
 

@@ -20,6 +20,16 @@ internal class People(session: Session, private val rows: Rows, private val medi
 
     override val isStale get() = wanted.isNotEmpty()
 
+    /** The names of the stored profiles that nothing has shown on this connection. */
+    val unconfirmed get() = profiles.keys - shown
+
+    /** Takes the response to a request for these stored profiles. */
+    fun confirm(names: List<String>, found: List<Profile>) {
+        for (name in names.filter { it in profiles && it !in shown }) {
+            found.find { it.name == name }?.let(::put) ?: forget(name)
+        }
+    }
+
     /** Returns the known profiles of the users whom [records] of a conversation name, and of these [members]. */
     fun show(id: String, records: List<Message>, members: List<String>): Map<String, Profile> =
         placesOf(id, records, members).also(::want).keys.mapNotNull(profiles::get)
@@ -78,7 +88,7 @@ internal class People(session: Session, private val rows: Rows, private val medi
         prune()
     }
 
-    private fun prune() = (profiles.keys - shown).take(maxOf(0, profiles.size - MAX_CACHED_PROFILES)).forEach(::forget)
+    private fun prune() = unconfirmed.take(maxOf(0, profiles.size - MAX_CACHED_PROFILES)).forEach(::forget)
 
     private fun forgetConnection() {
         shown.clear()
@@ -89,7 +99,8 @@ internal class People(session: Session, private val rows: Rows, private val medi
     private fun takePushed(profile: Profile) {
         expected -= profile.name
         wanted -= profile.name
-        if (profile.name in shown) put(profile) else pushed[profile.name] = profile
+        if (profile.name in shown || profile.name in profiles) put(profile)
+        if (profile.name !in shown) pushed[profile.name] = profile
         if (pushed.size > MAX_CACHED_PROFILES) pushed -= pushed.keys.first()
     }
 

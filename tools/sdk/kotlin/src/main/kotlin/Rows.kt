@@ -27,6 +27,7 @@ internal const val CACHED_REPLY = "cache/reply/"
 internal const val CACHED_NAMES = "cache/names/"
 internal const val CACHED_PIN = "cache/pin/"
 internal const val CACHED_PROFILE = "cache/profile/"
+internal const val PROFILES_CHECKED = "cache/profiles-checked"
 internal const val CACHED_CAN = "cache/can/"
 internal const val CACHED_MEMBERS = "cache/members/"
 

@@ -68,7 +68,7 @@ internal class Screens(
     fun startCache() = tasks.spawn {
         if (isCaching) return@spawn
         isCaching = true
-        val parts = listOf(cache.list, cache, cache.people, cache.watchedRooms)
+        val parts = listOf(cache.list, cache, cache.people, cache.profileCheck, cache.watchedRooms)
         for (part in parts) launch(start = UNDISPATCHED) { part.follow() }
         launch { cache.keepSaving() }
         cache.keepExpiring()
