@@ -119,9 +119,13 @@ class Cache extends Live {
       if (x.skipped == true) people.doubt(x.conversation, _all[x.conversation]?.tail.records.values ?? [], []);
       _find(x.conversation)?.receiveAnnouncement(x);
     }
-    if (frame.people?.closed != null) {
+    if (frame.people?.closed case final closed?) {
       list.doubt();
-      for (final x in _all.values.where((x) => x.pagers.isNotEmpty)) x.invalidate();
+      for (final x in _all.values.where((x) => x.pagers.isNotEmpty)) {
+        x
+          ..live.removeWhere((y) => closed.contains(y.senderId))
+          ..invalidate();
+      }
     }
     if (frame.conversations case final page? when frame.id == null) {
       // Only the changes name a root whose reply has expired.

@@ -42,7 +42,7 @@ abstract class Live {
         failures = 0;
       } on ParleyException catch (e) {
         if (e is StoreException) rethrow;
-        await session.tasks.delay(e.retryAfterMs + backoff(failures++));
+        await session.backOff(failures++, e.retryAfterMs);
       }
       session.changed.fire();
     }

@@ -5,7 +5,6 @@ import 'generated/limits.dart';
 import 'http.dart';
 import 'rows.dart';
 import 'session.dart';
-import 'tasks.dart';
 
 /// Revokes the tokens of devices that have logged out, also after a restart.
 class Logout {
@@ -42,7 +41,6 @@ class Logout {
   }
 
   Future<void> keepRevoking() async {
-    for (var failures = 0; !await revoke(); ++failures)
-      await _session.tasks.delay(backoff(failures, inBackground: _session.isAway));
+    for (var failures = 0; !await revoke(); ++failures) await _session.backOff(failures);
   }
 }

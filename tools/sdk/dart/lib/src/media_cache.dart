@@ -30,8 +30,8 @@ class _CachedFile {
   final String name;
   final int size;
 
-  /// The key of the stored row that has the link.
-  final String holder;
+  /// The key of a stored row that has the link.
+  String holder;
 
   /// It is higher for a file that was used later.
   int used;
@@ -57,6 +57,7 @@ class MediaCache {
   final Rows _rows;
   final int _limit;
   final _files = <String, _CachedFile>{}; // The least recently used first.
+  final _loading = <String, Future<Uint8List>>{};
   late int _uses;
 
   Iterable<String> get keys => _files.keys;
@@ -72,8 +73,13 @@ class MediaCache {
     }
   }
 
-  /// Returns the cached file. Otherwise it calls [download], and stores the result.
-  Future<Uint8List> load(String key, Future<Uint8List> Function() download) async {
+  /// Returns the cached file. Otherwise it calls [download], and stores the result. Concurrent calls share it.
+  Future<Uint8List> load(String key, Future<Uint8List> Function() download) =>
+      _loading[key] ??= _load(key, download).whenComplete(() {
+        _loading.remove(key);
+      });
+
+  Future<Uint8List> _load(String key, Future<Uint8List> Function() download) async {
     if (await _read(key) case final bytes?) return bytes;
     final bytes = await download();
     if (_folder != null && bytes.length <= _limit / 4) await _add(key, bytes);
@@ -106,7 +112,7 @@ class MediaCache {
       return _delete(_fileOf(name)); // The disk is full.
     }
     final holder = _holderOf(key);
-    if (holder == null || _files.containsKey(key) || _rows.isClosed) return _delete(_fileOf(name));
+    if (holder == null || _rows.isClosed) return _delete(_fileOf(name));
     _use(_CachedFile({'key': key, 'name': name, 'size': bytes.length, 'holder': holder, 'used': 0}));
     _shrink();
     await _rows.commit();
@@ -134,7 +140,13 @@ class MediaCache {
   void _removeOrphans() {
     for (final file in _files.values.toList()) {
       final row = _rows.textOf(file.holder);
-      row != null && (identical(row, file.checked) || _hasLink(row, file.key)) ? file.checked = row : _remove(file);
+      if (row != null && (identical(row, file.checked) || _hasLink(row, file.key))) {
+        file.checked = row;
+      } else if (_holderOf(file.key) case final other?) {
+        _rows.put(RowKeys.media + file.name, file..holder = other); // A pin outlasts the cached messages.
+      } else {
+        _remove(file);
+      }
     }
   }
 

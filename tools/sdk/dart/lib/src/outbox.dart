@@ -228,7 +228,7 @@ class Outbox {
         ..uploadedOn = connection;
     } on ParleyException catch (e) {
       if (_isTransient(e)) {
-        if (!http.isClosed) await _tasks.delay(e.retryAfterMs + backoff(entry.failures++));
+        if (!http.isClosed) await _session.backOff(entry.failures++, e.retryAfterMs);
       } else if (entry.device.isEmpty) {
         _refuse(entry, e);
       } else {

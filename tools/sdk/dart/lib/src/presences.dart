@@ -11,26 +11,24 @@ class Presences extends Live {
   Presences(super.session);
 
   final _watched = <String>{};
-  final _unasked = <String>{}; // On this connection.
+  final _due = <String>{}; // The node does not know yet whether these are watched.
   final _known = <String, Presence>{};
 
   /// Without a connection nothing is known.
   Map<String, Presence> get all => UnmodifiableMapView(session.online == null ? {} : {..._known});
 
   @override
-  bool get isStale => _unasked.isNotEmpty;
+  bool get isStale => _due.isNotEmpty;
 
   void watch(Set<String> names) {
     RangeError.checkValueInInterval(_watched.union(names).length, 0, _maxWatched, 'the number of watched users');
-    _unasked.addAll(names.where(_watched.add));
+    _due.addAll(names.where(_watched.add));
     session.changed.fire();
   }
 
   void unwatch(Set<String> names) {
-    _watched.removeAll(names);
-    _unasked.removeAll(names);
+    _due.addAll(names.where(_watched.remove));
     names.forEach(_known.remove);
-    session.online?.request('ask_presence', {'names': names, 'wish': PresenceWish.unwatch}).ignore();
     session.changed.fire();
   }
 
@@ -38,7 +36,9 @@ class Presences extends Live {
   void receive(ServerFrame frame) {
     if (frame.session != null || frame.presenceForgotten != null) {
       _known.clear();
-      _unasked.addAll(_watched);
+      _due
+        ..clear()
+        ..addAll(_watched);
     }
     for (final x in [?frame.presence, ...?frame.presences?.presences]) {
       if (_watched.contains(x.name)) _known[x.name] = x;
@@ -47,13 +47,21 @@ class Presences extends Live {
 
   @override
   Future<void> refresh() async {
-    final names = {..._unasked};
-    _unasked.clear();
+    // Ended watches go first, because a connection has a limited number.
+    final ended = _due.difference(_watched);
+    final names = {...(ended.isEmpty ? _due : ended).take(_maxWatched)};
+    _due.removeAll(names);
     try {
-      await session.ask('ask_presence', {'names': names, 'wish': PresenceWish.watch});
+      await _ask(names, ended.isEmpty ? PresenceWish.watch : PresenceWish.unwatch);
     } catch (_) {
-      _unasked.addAll(names.intersection(_watched));
+      _due.addAll(names);
       rethrow;
     }
+  }
+
+  /// The node refuses a whole request for one bad name.
+  Future<void> _ask(Set<String> names, String wish) async {
+    if (await session.ask('ask_presence', {'names': names, 'wish': wish}) != null || names.length == 1) return;
+    for (final name in names) await _ask({name}, wish);
   }
 }

@@ -86,7 +86,7 @@ class Identity {
   };
 }
 
-/// Keeps a device logged in (docs/build/clients.md, "Coming back").
+/// Keeps a device logged in (docs/build/clients.md, "Reconnecting").
 class Session {
   Session(this._url, String user, this.options, this._rows, this.tasks, this._login)
     : me = Identity(_rows.get(RowKeys.identity) ?? {'user': user}),
@@ -209,6 +209,10 @@ class Session {
     _tellPresence();
   }
 
+  /// Waits before the next attempt, for minutes in the background, and at most until [wake].
+  Future<void> backOff(int failures, [int retryAfterMs = 0]) =>
+      _woken.next(retryAfterMs + backoff(failures, inBackground: isAway));
+
   /// Ends a pause, or tests the connection.
   void wake() {
     _failures = 0;
@@ -240,7 +244,7 @@ class Session {
         }
         state.value = (phase: ChatPhase.offline, error: e);
         _notBefore = steadyTime() + e.retryAfterMs;
-        if (!_skipsBackoff) await _woken.next(e.retryAfterMs + backoff(_failures++, inBackground: isAway));
+        if (!_skipsBackoff) await backOff(_failures++, e.retryAfterMs);
         _skipsBackoff = false;
       }
     }

@@ -18,7 +18,7 @@ import 'window_state.dart';
 
 Window openWindow(Cache cache, SealedConversations sealed, Pager pager) => Window._(cache, sealed, pager);
 
-/// A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Windows").
+/// A part of a conversation or of a thread, for one screen (docs/build/clients.md, "Paginated views").
 ///
 /// The calls that page return when [state] has the page. Without a connection they return with what the cache has,
 /// and the rest follows later.
@@ -86,6 +86,7 @@ final class Window implements LiveValue<WindowState> {
     final rows = rowsOf(stored.map(_conversation.own.rowOf), drafts, isAppended);
     final pins = _conversation.pins.records.values;
     final people = _cache.people.show(_conversation.id, rows.map((x) => x.message).followedBy(pins), typing);
+    final watch = _cache.watches[_conversation.id];
     return WindowState(
       rows: UnmodifiableListView([
         for (final BareRow(:key, :message, :entry) in rows)
@@ -105,10 +106,10 @@ final class Window implements LiveValue<WindowState> {
       pins: List.unmodifiable(pins.map(_withLinks)),
       typing: List.unmodifiable(typing),
       people: people,
-      can: _permissions.can,
+      can: watch?.now?.member == false ? watch?.now?.can : _permissions.can,
       isSealed: _sealed.contains(_conversation.id),
-      watching: _cache.watches[_conversation.id]?.now,
-      watchError: _cache.watches[_conversation.id]?.error,
+      watching: watch?.now,
+      watchError: watch?.error,
     );
   }
 
