@@ -65,9 +65,6 @@ export class Check {
     const { client, proxy } = phone;
     proxy.afterFrames(Infinity);
     proxy.delayed = 0;
-    if (phone.hasEndedTickets)
-      proxy.cut();
-    phone.hasEndedTickets = false;
     await phone.connect();
     await this.#agree("outbox", async () => compareFields("entries", await client.call("outbox", {}), { waiting: 0 }));
     for (const { id: to } of world.conversations) {

@@ -88,12 +88,6 @@ export const deviceSteps: Record<string, Step> = {
       return skip(turn, 7 * 86_400);
     },
   },
-  "logout elsewhere": {
-    weight: 5,
-    run({ world, phone }) {
-      phone.hasEndedTickets = phone.settings.shortTokens;
-      return logOutElsewhere(world.ada);
-    },
-  },
+  "logout elsewhere": { weight: 5, run: ({ world }) => logOutElsewhere(world.ada) },
   "another account": { weight: 2, run: useAnotherAccount },
 };

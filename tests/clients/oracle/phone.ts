@@ -24,8 +24,6 @@ export class Phone {
   readonly uncached = new Set<Conversation>();
   /** The root of a thread that the cache must have, because the last check has shown it. */
   readonly threads = new Map<Conversation, number>();
-  /** A logout has ended the tickets of its short token. The node does not tell that to an open connection. */
-  hasEndedTickets = false;
   #user: User;
 
   private constructor(readonly client: Client, readonly settings: Settings, readonly backend: TokenBackend) {

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 
+import { Backend } from "../../../web/client/src/backend.js";
+import { addBackend } from "../../../web/test/backend.js";
 import { becomes, eventually } from "../../../web/test/wait.js";
 import { textsOf, type Client } from "../client.js";
 import { follow, pictureOf, sendPhoto, setAvatar } from "../pictures.js";
@@ -27,11 +29,27 @@ async function roomWithMedia({ ada, bob }: Stage) {
   return { to, seq, loadsAll };
 }
 
+/** Makes a room with a photo, which ada shows and has not loaded. */
+async function shownPhoto({ ada, bob }: Stage): Promise<MediaSource> {
+  const to = await createRoom(bob, [ada]);
+  const { seq } = await sendPhoto(bob, to, "one");
+  await ada.shows(to, "one");
+  return { to, seq };
+}
+
+/** Logs another device out, and waits until the node refuses the short tokens from before. */
+async function endShortTokens({ ada, bob, node }: Stage): Promise<void> {
+  const backend = await addBackend(node, `tokens_${bob.name}`, "users", "act");
+  const { token } = await backend<{ token: string }>("POST", `users/@${ada.name}/tokens`, {});
+  await logOutElsewhere(ada.user);
+  await eventually(() => assert.rejects(new Backend(node.url, `${ada.name}~${token}`).listDevices(), { status: 401 }));
+}
+
 export const media: Scenario[] = [{
-  rule: "M1", claim: "the links of a view and of the list work after their tickets have ended", needs: "media",
+  rule: "M1", claim: "links outlast a logout elsewhere, and are signed again when a login ends them", needs: "media",
   shortTokens: true,
   async run(stage) {
-    const { ada, node } = stage;
+    const { ada, proxy, node } = stage;
     const { to } = await roomWithMedia(stage);
     const links = async () => {
       const { links = [], avatar } = (await ada.call("window", { to })).messages.at(-1) ?? {};
@@ -41,9 +59,11 @@ export const media: Scenario[] = [{
       contents.map(base64Of));
     await work();
     const [first] = await links();
-    await logOutElsewhere(ada.user);
-    await becomes(() => follow(node, first), "HTTP 401");
+    await endShortTokens(stage);
+    await work();
+    assert.deepEqual([(await links())[0], proxy.frames("< session").length], [first, 1]);
     await ada.reconnects();
+    await becomes(() => follow(node, first), "HTTP 401");
     await work();
     await ada.call("close", {});
     await logOutElsewhere(ada.user);
@@ -51,17 +71,32 @@ export const media: Scenario[] = [{
     await work();
   },
 }, {
-  rule: "M2", claim: "a file loads after a logout elsewhere has ended the tickets of the connection", needs: "media",
+  rule: "M2", claim: "a file loads after a logout elsewhere has ended the short token", needs: "media",
   shortTokens: true,
-  async run({ ada, bob, node }) {
-    const to = await createRoom(bob, [ada]);
-    const { seq } = await sendPhoto(bob, to, "one");
-    await ada.shows(to, "one");
-    const status = async () => follow(node, (await ada.call("window", { to })).messages.at(-1)?.links?.[0]);
-    await logOutElsewhere(ada.user);
-    await becomes(status, "HTTP 401");
-    await becomes(() => load(ada, { to, seq }), base64Of("photo one"));
-    await becomes(status, base64Of("photo one"));
+  async run(stage) {
+    const { ada, node } = stage;
+    const source = await shownPhoto(stage);
+    await endShortTokens(stage);
+    assert.equal(await load(ada, source), base64Of("photo one"));
+    await becomes(async () => follow(node, (await ada.call("window", { to: source.to })).messages.at(-1)?.links?.[0]),
+      base64Of("photo one"));
+  },
+}, {
+  rule: "M2", claim: "a 401 is followed by a new login and a second request", needs: "media", shortTokens: true,
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const source = await shownPhoto(stage);
+    proxy.failures.push([401, JSON.stringify({ code: "wrong_credentials", title: "it has ended", retryable: false })]);
+    assert.equal(await load(ada, source), base64Of("photo one"));
+    assert.deepEqual([proxy.requests.length, proxy.frames("< session").length], [2, 2]);
+  },
+}, {
+  rule: "M2", claim: "calls for one file at the same time download it once", needs: "media",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const source = await shownPhoto(stage);
+    const loaded = await Promise.all([load(ada, source), load(ada, source), load(ada, source)]);
+    assert.deepEqual([new Set(loaded), proxy.requests.length], [new Set([base64Of("photo one")]), 1]);
   },
 }, {
   rule: "M2", claim: "files, thumbnails, avatars and room pictures load again without a network", needs: "media",

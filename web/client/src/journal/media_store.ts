@@ -4,7 +4,7 @@
 import { blobOf, bytesAt } from "../files/source.js";
 import { partBytes } from "../limits.js";
 import type { CachedFile, Change, MediaCache, Rows, Store } from "../store/store.js";
-import { ignore } from "../util/basics.js";
+import { getOrAdd, ignore } from "../util/basics.js";
 import { mapLinks } from "../wire/links.js";
 import type { JournalStore } from "./journal.js";
 
@@ -35,6 +35,8 @@ class MediaStore implements JournalStore, MediaCache {
   readonly #files: Map<string, CachedFile>;
   /** The files whose rows in `media` are written with the next changes. */
   readonly #unsaved = new Set<CachedFile>();
+  /** By key: the calls of `load` that are running. */
+  readonly #loading = new Map<string, Promise<Blob>>();
   /** Counts the uses. A new file takes the next number as its id. */
   #uses: number;
 
@@ -63,8 +65,14 @@ class MediaStore implements JournalStore, MediaCache {
     return this.#store.close();
   }
 
-  async load(link: string, download: () => Promise<Blob>, limit = defaultMediaBytes): Promise<Blob> {
+  /** Concurrent calls for one link share its download. If that fails or is aborted, the next call has its turn. */
+  load(link: string, download: () => Promise<Blob>, limit = defaultMediaBytes): Promise<Blob> {
     const key = mediaKey(link);
+    return this.#loading.get(key)?.catch(() => this.load(link, download, limit))
+      ?? getOrAdd(this.#loading, key, () => this.#load(key, download, limit).finally(() => this.#loading.delete(key)));
+  }
+
+  async #load(key: string, download: () => Promise<Blob>, limit: number): Promise<Blob> {
     this.#shrinkTo(limit); // An earlier chat may have had a higher limit.
     const cached = await this.#open(key).catch(ignore);
     if (cached)
