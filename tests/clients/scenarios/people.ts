@@ -10,7 +10,7 @@ import { FrameProxy } from "../frame_proxy.js";
 import { follow, pictureOf, setAvatar } from "../pictures.js";
 import type { Window } from "../protocol.js";
 import { createRoom, write, type Scenario, type Stage } from "../scenario.js";
-import { erases } from "./cached.js";
+import { catchesUp, comesToRest, erases } from "./cached.js";
 
 const names = ({ messages }: Window) => messages.filter(x => x.type === "message").map(x => x.name);
 
@@ -18,19 +18,19 @@ const names = ({ messages }: Window) => messages.filter(x => x.type === "message
 async function roomWithZoe({ ada, bob, node }: Stage) {
   const zoe = await User.create(node, `zoe-${bob.name}-x`);
   await zoe.http("PATCH", "me", { display_name: "Zoe Hale" });
-  await bob.http("PATCH", "me", { display_name: "Bob" });
+  await bob.http("PATCH", "me", { display_name: "Bob Stone" });
   await setAvatar(zoe, "her avatar");
   const to = await createRoom(bob, [ada, zoe]);
   const { seq } = await write(zoe, to, "her secret");
   await bob.http("POST", `conversations/${to}/messages`, { text: "welcome", mentions: [zoe.name] });
-  await ada.sees(to, names, ["Zoe Hale", "Bob"]);
+  await ada.sees(to, names, ["Zoe Hale", "Bob Stone"]);
   if (ada.has("media"))
     assert.ok((await ada.call("media", { to, seq, avatar: true })).base64);
   const erase = async () => {
     await (await addBackend(node, `backend_${bob.name}`, "users"))("POST", `users/@${zoe.name}/erasure`);
     await until(async () => !JSON.stringify(await bob.history(to)).includes(zoe.name));
   };
-  return { to, erase, traces: [zoe.name, "Zoe Hale", "her secret", "her avatar"] };
+  return { to, zoe, erase, traces: [zoe.name, "Zoe Hale", "her secret", "her avatar"] };
 }
 
 export const people: Scenario[] = [{
@@ -50,6 +50,36 @@ export const people: Scenario[] = [{
     assert.equal(proxy.frames("< session").length, logins);
     await ada.reopenOffline();
     await ada.sees(conversation, names, ["After"]);
+  },
+}, {
+  rule: "K5", claim: "a pushed profile reaches the store while nothing shows it", needs: "cache",
+  async run(stage) {
+    const { ada, proxy, bob } = stage;
+    await bob.http("PATCH", "me", { display_name: "Before" });
+    const { conversation } = await write(bob, ada, "hello");
+    await ada.sees(conversation, names, ["Before"]);
+    await catchesUp(stage, () => ada.reopen());
+    await bob.http("PATCH", "me", { display_name: "After" });
+    await write(bob, ada, "again");
+    await proxy.seen("< people", 1, x => x.value.people.some(y => y.display_name === "After"));
+    await comesToRest(ada);
+    await ada.reopenOffline();
+    await ada.sees(conversation, names, ["After", "After"]);
+  },
+}, {
+  rule: "K5", claim: "the profiles of a view and of the list are read again after presence_forgotten", needs: "cache",
+  async run({ ada, proxy, bob }) {
+    const titles = async () => (await ada.list()).map(x => x.title);
+    await bob.http("PATCH", "me", { display_name: "Before" });
+    const { conversation } = await write(bob, ada, "hello");
+    await ada.sees(conversation, names, ["Before"]);
+    await becomes(titles, ["Before"]);
+    await comesToRest(ada);
+    proxy.intercept("< people", frame => !frame.id); // The new leader of the inbox pushes no changes.
+    await bob.http("PATCH", "me", { display_name: "After" });
+    proxy.insert({ presence_forgotten: {} });
+    await ada.sees(conversation, names, ["After"]);
+    await becomes(titles, ["After"]);
   },
 }, {
   rule: "K5", claim: "a new avatar reaches an open view", needs: "media",
@@ -89,6 +119,35 @@ export const people: Scenario[] = [{
     await until(async () => (await ada.list())[0]?.last_seq);
     await ada.call("close", {});
     await erases(stage, ...traces);
+  },
+}, {
+  rule: "K9", claim: "the stored profiles are checked once a day", needs: "cache",
+  async run(stage) {
+    const { ada, proxy } = stage;
+    const { zoe } = await roomWithZoe(stage);
+    await catchesUp(stage, () => ada.reopen());
+    proxy.rewrite("< people", page => page.people = page.people.filter(x => x.name !== zoe.name));
+    await catchesUp(stage, () => ada.reopen());
+    assert.deepEqual(await ada.closeAndFind("Zoe Hale"), ["Zoe Hale"]);
+    proxy.rewrite("< session", session => session.time += 25 * 3600e6);
+    await erases(stage, "Zoe Hale");
+    assert.deepEqual(await ada.closeAndFind("Bob Stone"), ["Bob Stone"]);
+  },
+}, {
+  rule: "V8", claim: "a name that the node refuses does not keep others from being watched", needs: "presence",
+  async run({ ada, bob, node }) {
+    const state = async () => (await ada.call("presence", { names: [bob.name] })).states[bob.name];
+    await bob.http("PATCH", "me", { visibility: "everyone" });
+    await ada.call("presence", { names: ["no name!"] });
+    await state();
+    await ada.reconnects();
+    const phone = new Client(ada.adapters, bob, await new FrameProxy(node.port).start());
+    try {
+      await phone.open();
+      await becomes(state, "online");
+    } finally {
+      await phone.end(false);
+    }
   },
 }, {
   rule: "V8", claim: "presence follows a user across a reconnect and after presence_forgotten", needs: "presence",

@@ -70,4 +70,30 @@ export const retries: Scenario[] = [{
     proxy.down = false;
     await ada.reconnects(() => ada.call("background", { on: false }));
   },
+}, {
+  rule: "C7", claim: "a send in the background starts the back-off again", needs: "life", slow: true,
+  async run({ ada, proxy, bob }) {
+    await ada.call("background", { on: true });
+    await ada.goOffline();
+    const { attempts } = proxy;
+    const first = attempts.length;
+    await until(() => attempts.length >= first + 6);
+    await ada.queue(bob, "from the background");
+    // Without the send, seven more attempts would take over five minutes.
+    await until(() => attempts.length >= first + 13);
+    proxy.down = false;
+    await becomes(() => bob.textsWith(ada), ["from the background"]);
+  },
+}, {
+  rule: "C7", claim: "a send in the background arrives after a reconnect, and the user stays away", needs: "life",
+  async run({ ada, proxy, bob }) {
+    await ada.call("background", { on: true });
+    await ada.goOffline();
+    const [queued] = await ada.queue(bob, "from the background");
+    proxy.down = false;
+    await queued!.done;
+    const { link } = await proxy.seen("> send");
+    await proxy.seen("> set_presence", 1, x => x.link === link);
+    assert.deepEqual(proxy.frames("> set_presence").filter(x => x.link === link && x.value.state !== "away"), []);
+  },
 }];

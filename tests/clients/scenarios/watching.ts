@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 
 import { addBackend } from "../../../web/test/backend.js";
+import { User } from "../../../web/test/users.js";
+import { becomes } from "../../../web/test/wait.js";
 import { createRoom, write, type Scenario, type Stage } from "../scenario.js";
 
 /** Makes a public room of bob, which ada watches and shows. */
@@ -73,5 +75,27 @@ export const watching: Scenario[] = [{
     await ada.roundTrip();
     assert.deepEqual([proxy.frames("> ack"), ada.received, await ada.list()], [[], [], []]);
     assert.deepEqual(await ada.closeAndFind("needle"), []);
+  },
+}, {
+  rule: "K9", claim: "an erased user leaves the view of a watched room", needs: "watch",
+  async run(stage) {
+    const { ada, proxy, bob, node } = stage;
+    const to = await watchedRoom(stage);
+    const zoe = await User.create(node, `zoe-${bob.name}-x`);
+    const traces = [zoe.name, "Zoe Hale", "her secret"];
+    const shown = async () => {
+      const window = JSON.stringify(await ada.call("window", { to }));
+      return traces.filter(text => window.includes(text));
+    };
+    await zoe.http("PATCH", "me", { display_name: "Zoe Hale" });
+    await bob.http("POST", `rooms/${to}/members`, { members: [zoe.name] });
+    await write(zoe, to, "her secret");
+    await becomes(shown, traces);
+    await (await addBackend(node, `eraser_${bob.name}`, "users"))("POST", `users/@${zoe.name}/erasure`);
+    await proxy.seen("< people", 1, x => x.value.closed);
+    await becomes(shown, []);
+    await write(bob, to, "later");
+    await ada.shows(to, "needle", "later");
+    assert.deepEqual(await ada.closeAndFind(...traces), []);
   },
 }];

@@ -352,7 +352,7 @@ export class ChatCore extends Emitter<Events> {
     });
   }
 
-  /** A logout on another device ends the tickets of a short-lived token, and leaves its connection open. */
+  /** The node may end tickets while the connection stays open. Only a login brings a new key. */
   async #replaceTickets(ended: Tickets): Promise<void> {
     const [identity] = await this.store.read("identity");
     if (ended === this.tickets && this.state.name === "online")
@@ -637,8 +637,9 @@ export class ChatCore extends Emitter<Events> {
     } else if (member === "presence_forgotten") {
       this.#presences.forEach(x => this.emit("presence", { ...x, state: "offline" }));
       this.#presences.clear();
-      if (this.#watched.size)
-        this.watch([...this.#watched]).catch(ignore);
+      if (this.#watched.size) // The node refuses a whole request for one bad name.
+        this.watch([...this.#watched]).catch(({ retryable }: ParleyError) =>
+          retryable || this.#watched.forEach(name => void this.watch([name]).catch(ignore)));
       if (this.state.name === "online") // The device also makes this push at each login, before it reports the state.
         this.#renewProfiles();
     }
