@@ -4,6 +4,7 @@ import { addBackend } from "../../../web/test/backend.js";
 import { User } from "../../../web/test/users.js";
 import { becomes } from "../../../web/test/wait.js";
 import { createRoom, write, type Scenario, type Stage } from "../scenario.js";
+import { erases } from "./cached.js";
 
 /** Makes a public room of bob, which ada watches and shows. */
 async function watchedRoom({ ada, bob, node }: Stage): Promise<string> {
@@ -17,6 +18,22 @@ async function watchedRoom({ ada, bob, node }: Stage): Promise<string> {
   await ada.shows(to, "needle");
   await ada.sees(to, x => x.watching?.member, false);
   return to;
+}
+
+/** Lets a new member write in the room. `shown` returns those of her traces that ada's view has. */
+async function zoeWrites({ ada, bob, node }: Stage, to: string) {
+  const zoe = await User.create(node, `zoe-${bob.name}-x`);
+  const traces = [zoe.name, "Zoe Hale", "her secret"];
+  await zoe.http("PATCH", "me", { display_name: "Zoe Hale" });
+  await bob.http("POST", `rooms/${to}/members`, { members: [zoe.name] });
+  await write(zoe, to, "her secret");
+  const shown = async () => {
+    const window = JSON.stringify(await ada.call("window", { to }));
+    return traces.filter(text => window.includes(text));
+  };
+  const erase = async () =>
+    (await addBackend(node, `eraser_${bob.name}`, "users"))("POST", `users/@${zoe.name}/erasure`);
+  return { traces, shown, erase };
 }
 
 export const watching: Scenario[] = [{
@@ -77,25 +94,31 @@ export const watching: Scenario[] = [{
     assert.deepEqual(await ada.closeAndFind("needle"), []);
   },
 }, {
-  rule: "K9", claim: "an erased user leaves the view of a watched room", needs: "watch",
+  rule: "K9", claim: "a `closed` push takes an erased user out of the view of a watched room", needs: "watch",
   async run(stage) {
-    const { ada, proxy, bob, node } = stage;
+    const { ada, proxy, bob } = stage;
     const to = await watchedRoom(stage);
-    const zoe = await User.create(node, `zoe-${bob.name}-x`);
-    const traces = [zoe.name, "Zoe Hale", "her secret"];
-    const shown = async () => {
-      const window = JSON.stringify(await ada.call("window", { to }));
-      return traces.filter(text => window.includes(text));
-    };
-    await zoe.http("PATCH", "me", { display_name: "Zoe Hale" });
-    await bob.http("POST", `rooms/${to}/members`, { members: [zoe.name] });
-    await write(zoe, to, "her secret");
+    await ada.goOffline();
+    const { traces, shown, erase } = await zoeWrites(stage, to);
+    await ada.goOnline();
     await becomes(shown, traces);
-    await (await addBackend(node, `eraser_${bob.name}`, "users"))("POST", `users/@${zoe.name}/erasure`);
+    await erase();
     await proxy.seen("< people", 1, x => x.value.closed);
     await becomes(shown, []);
     await write(bob, to, "later");
     await ada.shows(to, "needle", "later");
     assert.deepEqual(await ada.closeAndFind(...traces), []);
+  },
+}, {
+  rule: "K9", claim: "an erased user whose profile came in `watched` leaves no text, and nothing in the store",
+  needs: "watch",
+  async run(stage) {
+    const to = await watchedRoom(stage);
+    const { traces, shown, erase } = await zoeWrites(stage, to);
+    await becomes(shown, traces);
+    await erase();
+    await stage.ada.shows(to, "needle");
+    await stage.ada.call("close", {});
+    await erases(stage, ...traces);
   },
 }];

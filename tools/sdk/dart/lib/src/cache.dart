@@ -154,6 +154,11 @@ class Cache extends Live {
     return pager;
   }
 
+  void receiveWatching(Watching watch) {
+    of(watch.conversation).receiveWatching(watch);
+    if (!watch.member) _markUnusedProfiles();
+  }
+
   /// Takes a row of the node, which replaces [known] in the list.
   void note(Conversation row, Conversation? known) {
     if (row.lastSeq > 0 && known?.lastSeq == 0) _markUnusedProfiles();
@@ -234,7 +239,7 @@ class Cache extends Live {
     if (rows.textOf(RowKeys.hasUnusedProfiles) != null) _forgetUnusedProfiles();
   }
 
-  /// The node will report nothing about the users whom only a former conversation names.
+  /// The node will report nothing about the users whom only a former or a watched conversation names.
   void _markUnusedProfiles() => rows.put(RowKeys.hasUnusedProfiles, true);
 
   void _forgetUnusedProfiles() {
@@ -243,7 +248,8 @@ class Cache extends Live {
     people.keepOnly({
       session.me.user,
       for (final x in list.all.values) ...[?x.partner, ...?x.last?.userNames],
-      for (final x in _all.values.expand((x) => x.timelines).expand((x) => x.records.values)) ...x.userNames,
+      for (final x in _all.values.where((x) => !x.isOnlyWatched).expand((x) => x.timelines))
+        ...x.records.values.expand((y) => y.userNames),
     });
   }
 }

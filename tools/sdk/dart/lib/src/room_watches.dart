@@ -64,7 +64,7 @@ class RoomWatches extends Live {
       _all[x.conversation]!
         ..now = x
         ..error = null;
-      _cache.of(x.conversation).receiveWatching(x);
+      _cache.receiveWatching(x);
     }
     if (frame.watched case final x? when _isStreamed(x.conversation)) {
       _cache.of(x.conversation).receiveWatched(x.messages);
