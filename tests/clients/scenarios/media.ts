@@ -86,6 +86,7 @@ export const media: Scenario[] = [{
   async run(stage) {
     const { ada, proxy } = stage;
     const source = await shownPhoto(stage);
+    await endShortTokens(stage); // An SDK need not repeat a request with the same token.
     proxy.failures.push([401, JSON.stringify({ code: "wrong_credentials", title: "it has ended", retryable: false })]);
     assert.equal(await load(ada, source), base64Of("photo one"));
     assert.deepEqual([proxy.requests.length, proxy.frames("< session").length], [2, 2]);

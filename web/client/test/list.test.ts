@@ -70,7 +70,12 @@ suite("a live list", () => node.remove(), () => {
     for (let i = 0; i < 270; ++i)
       await user.http("POST", "rooms", { title: `${i}` });
     await becomes(async () => (await user.http<{ total: number }>("GET", "conversations")).total, 270);
-    const list = await follow(await Client.online(node, {}, user), { limit: 20 });
+    const ada = await Client.online(node, {}, user);
+    await ada.chat.list();
+    await ada.chat.close();
+    ada.open();
+    await ada.is("online");
+    const list = await follow(ada, { limit: 20 });
     assert.deepEqual([await list.more(256), titles(list).length], [false, 270]);
   });
 
