@@ -4,7 +4,7 @@ import { becomes, until } from "../../../web/test/wait.js";
 import { addressOf, allStored, textsOf, type Client } from "../client.js";
 import type { Frame } from "../frame_proxy.js";
 import type { Window } from "../protocol.js";
-import { expire, numbered, write, type Scenario, type Stage } from "../scenario.js";
+import { expire, numbered, refusal, write, type Scenario, type Stage } from "../scenario.js";
 import { catchesUp, comesToRest, roomWithPins } from "./cached.js";
 
 const lastTexts = async (ada: Client) => (await ada.list()).map(x => x.last?.text || undefined);
@@ -241,6 +241,7 @@ export const cache: Scenario[] = [{
     await ada.reopenOffline();
     const waiting = await ada.queue(bob, "waiting");
     proxy.rewrite("< conversations", page => Object.assign(page, { too_old: true, conversations: [] }));
+    proxy.refuse("> history", refusal("retry", 60_000)); // A read from before the drop may bring the texts anew.
     await catchesUp(stage, () => ada.goOnline());
     await allStored(waiting);
     assert.deepEqual(await ada.closeAndFind("needle", "a room"), []);
