@@ -61,7 +61,11 @@ export const media: Scenario[] = [{
     const [first] = await links();
     await endShortTokens(stage);
     await work();
-    assert.deepEqual([(await links())[0], proxy.frames("< session").length], [first, 1]);
+    assert.deepEqual([await follow(node, first), proxy.frames("< session").length], [base64Of("photo one"), 1]);
+    // A library may read the messages again, but must not depend on their tickets.
+    for (const kind of ["< history", "< conversations", "< conversation", "< people"] as const)
+      proxy.rewrite(kind, value =>
+        Object.assign(value, JSON.parse(JSON.stringify(value).replace(/ticket=[^&"]*/g, "ticket=ended")) as object));
     await ada.reconnects();
     await becomes(() => follow(node, first), "HTTP 401");
     await work();
