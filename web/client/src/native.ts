@@ -8,7 +8,7 @@ export { setPushToken } from "./push/token.js";
 
 /** The part of React Native's `AppState` that the library uses. */
 export interface AppState {
-  currentState: string | null;
+  currentState: string | null | undefined;
   addEventListener(event: "change", listener: (state: string) => void): { remove(): void };
 }
 
