@@ -8,6 +8,7 @@ import { startJwtNode } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { capnp } from "../src/capnp_node.js";
 import type { ParleyError, Said, Shown, View } from "../src/index.js";
+import { stateOf } from "../src/internal.js";
 import { Client, pair, texts } from "./support/clients.js";
 
 const node = await startJwtNode();
@@ -21,6 +22,28 @@ async function roomOfTwo() {
 }
 
 suite("safety", () => node.remove(), () => {
+  it("a start without a connection has the blocks that were last pushed or listed", async () => {
+    const [ada, bob] = await pair(node);
+    const isBlocked = () => stateOf(ada.chat).people.isBlocked(bob.name);
+    const restart = async (down: boolean) => {
+      await ada.chat.close();
+      ada.proxy.down = down;
+      ada.open();
+      await ada.chat.cacheLoaded;
+    };
+    assert.equal(isBlocked(), false);
+    await ada.chat.changeContact(bob.name, "block");
+    await becomes(isBlocked, true);
+    await restart(true);
+    assert.equal(isBlocked(), true);
+
+    await (await Client.online(node, {}, ada.user)).chat.changeContact(bob.name, "unblock");
+    await restart(false);
+    await ada.chat.contacts("blocked");
+    await restart(true);
+    assert.equal(isBlocked(), false);
+  });
+
   it("a block is silent, and what was written meanwhile never arrives", async () => {
     const [ada, bob] = await pair(node);
     const [mine, theirs] = [ada.chat.with(bob.name), bob.chat.with(ada.name)];

@@ -154,6 +154,8 @@ test("the example app copies, picks, records and plays through Expo's modules", 
 
 const messengerOf = (chat, look) =>
   <ChatProvider chat={chat}><ChatLook {...look}><Messenger /></ChatLook></ChatProvider>;
+/** The list stays mounted below an open conversation. */
+const everywhere = { includeHiddenElements: true };
 const isOnDisk = text => readdirSync(mockFolder).map(name => `${mockFolder}/${name}`)
   .some(path => statSync(path).isFile() && readFileSync(path).includes(text));
 
@@ -191,6 +193,24 @@ async function startBob() {
   opened.push({ chat: connect(node.url, { user: await node.userName("Bob"), login: loginOf("Bob") }) });
   return opened.at(-1).chat;
 }
+
+test("an offline start folds the messages of a blocked user in the list, the timeline and quotes", async () => {
+  const { seq } = await bob.sendMessage(room, { text: "Rude" });
+  await ada.sendMessage(room, { text: "Stop it", reply_to: seq });
+  await bob.sendMessage(room, { text: "Rude again" });
+  const first = await start();
+  await first.changeContact(await node.userName("Bob"), "block");
+  for (const down of [false, true]) {
+    if (down)
+      await quit();
+    proxy.down = down;
+    await render(messengerOf(down ? await start() : first));
+    await press("Garden");
+    await screen.findByText("Stop it");
+    await becomes(() => screen.queryAllByText("Message of a person you blocked", everywhere).length, 4);
+    expect(screen.queryAllByText(/Rude/, everywhere)).toEqual([]);
+  }
+});
 
 test("an offline start shows pictures and avatars, and plays a voice note", async () => {
   const sender = await startBob();

@@ -31,7 +31,7 @@ export function writeTo(chat: Chat, name: string): void {
 
 export function contactItems(session: Session, name: string): MenuItem[] {
   const { chat, people } = session;
-  const { state = "none", blocked = false } = people.contacts.get(name) ?? {};
+  const [state, blocked] = [people.contacts.get(name)?.state ?? "none", people.isBlocked(name)];
   const change = (what: Parameters<Chat["changeContact"]>[1]) => () => attempt(chat.changeContact(name, what));
   return name === chat.user || name === deletedName ? [] : [
     state === "none" && !blocked && session.may("begin_chats") && ["plus", t("addContact"), () => openAddContact(name)],

@@ -131,6 +131,8 @@ export class ChatCore extends Emitter<Events> {
   wasOffline = false;
   /** @internal */
   tickets: Tickets | undefined;
+  /** @internal The blocked users of the store. They are loaded before its rows and messages. */
+  storedBlocks: string[] | undefined;
   #options: Options;
   #tabs: Tabs;
   #feed: Feed;
@@ -502,6 +504,7 @@ export class ChatCore extends Emitter<Events> {
     const before = new Set([...this.#conversations.values()].map(x => x.row));
     const [rows, [identity]] = await Promise.all([this.store.read("list"), this.store.read("identity")]);
     this.#resets ??= identity?.resets ?? 0;
+    this.storedBlocks = identity?.blocked;
     if (identity?.skew) // A tab that was not there during the login has missed the event.
       this.clock.skew = identity.skew;
     identity?.sealed?.forEach(id => this.conversation(id).markSealed());
@@ -556,6 +559,7 @@ export class ChatCore extends Emitter<Events> {
 
   #forget(): void {
     this.profiles.clear();
+    this.storedBlocks = undefined;
     this.#conversations.forEach(x => x.forget());
     this.emit("forgot", undefined);
   }

@@ -17,8 +17,8 @@ import {
 import { allPins } from "../wire/pins.js";
 import { firstOwnSeq } from "../wire/stays.js";
 import type {
-  ConversationInfo, Fields, Gone, Happened, HistoryPage, ListPage, MembersPage, Message, Profile, Receipt, Requests,
-  RoomInfo, Said,
+  Contact, ConversationInfo, Fields, Gone, Happened, HistoryPage, ListPage, MembersPage, Message, Profile, Receipt,
+  Requests, RoomInfo, Said,
 } from "../wire/types.js";
 import type { ConversationList } from "./conversation_list.js";
 import { PeopleCheck } from "./people_check.js";
@@ -113,6 +113,8 @@ export class Cache {
       this.people.add(answer as Profile);
       if (name === this.#session.identity.user)
         this.#session.update({ rights: can });
+    } else if (member === "contacts" && fields.which === "blocked") {
+      this.takeBlocks((answer as { contacts: Contact[] }).contacts, !fields.page);
     } else if (member === "get_room") {
       const { can, announcement, threads_apart: threadsApart } = answer as RoomInfo;
       this.#change(fields.room as string, details => ({ ...details, can, announcement, threadsApart }));
@@ -129,6 +131,13 @@ export class Cache {
       this.people.doubt(normalize(name as string));
     if (member === "members" && code === "forbidden" && !which)
       this.#change(room as string, details => details && { ...details, page: undefined });
+  }
+
+  /** The first page of the blocked users replaces the stored ones. */
+  takeBlocks(contacts: Contact[], replaces?: boolean): void {
+    const names = new Set(replaces ? [] : this.#session.identity.blocked);
+    contacts.forEach(({ name, blocked }) => names[blocked ? "add" : "delete"](name));
+    this.#session.update({ blocked: [...names] });
   }
 
   receipt({ conversation, user_id, delivered, read }: Receipt): void {

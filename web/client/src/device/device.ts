@@ -295,6 +295,8 @@ export class Device {
       this.#readChanges();
     } else if (member === "counts") {
       this.#list.count(value);
+    } else if (member === "contact") {
+      this.#cache.takeBlocks([value]);
     } else if (member === "receipt") {
       this.#cache.receipt(value);
     } else if (member === "can" && !value.stale) {
@@ -380,6 +382,7 @@ export class Device {
   #forget(): void {
     this.#list.clear();
     this.#cache.clear();
+    this.#cache.takeBlocks([], true);
     void this.#writer.write(["list"]);
   }
 

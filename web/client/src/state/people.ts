@@ -125,8 +125,9 @@ export class People extends Observable {
     };
   }
 
+  /** Until the contacts are loaded, the stored blocks apply. */
   isBlocked(name: string): boolean {
-    return this.contacts.get(name)?.blocked ?? false;
+    return this.contacts.get(name)?.blocked ?? (!this.#hasContacts && !!this.chat.storedBlocks?.includes(name));
   }
 
   /** Blocked users are in their own group only. */

@@ -63,6 +63,8 @@ export interface Identity {
   marks?: Record<string, number>;
   /** The `can` of the user's profile. */
   rights?: string[];
+  /** The names of the blocked users, as the node last listed or pushed them. */
+  blocked?: string[];
 }
 
 export const newIdentity = (): Identity => ({ word: randomId() + randomId(), devices: [], counter: 0 });
