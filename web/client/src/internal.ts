@@ -12,7 +12,7 @@ export { Composer } from "./state/composer.js";
 export { draftKey, type Task } from "./state/draft.js";
 export { fromTime, nextExpiry, unexpired } from "./state/expiry.js";
 export { Loaded } from "./state/loaded.js";
-export { isLoggedOut, loginAt, mayPass, openChat, type Outcomes } from "./state/login.js";
+export { hasNoLogin, isLoggedOut, loginAt, mayPass, openChat, type Outcomes } from "./state/login.js";
 export { maxSuggestions, type Suggestion } from "./state/mentions.js";
 export { isSearchable, MessageSearch, typingPauseMs } from "./state/message_search.js";
 export { handleOf, inPlainOrder, isDerived } from "./state/names.js";

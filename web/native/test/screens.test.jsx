@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 
 import { configure, fireEvent, render, screen, waitFor } from "@testing-library/react-native";
 import { openDatabaseAsync } from "expo-sqlite";
-import { connect } from "parley-chat";
+import { connect, ParleyError } from "parley-chat";
 import { fileFrom } from "parley-chat/native";
 import { ChatLook, ChatScreen, Messenger } from "parley-chat/native-ui";
 import { ChatProvider } from "parley-chat/react";
@@ -171,6 +171,30 @@ test("a draft survives a restart, and goes with a logout that no screen sees", a
   await (await start()).logout();
   await quit();
   expect(isOnDisk("Not yet")).toBe(false);
+});
+
+test.each(["online", "offline"])("a device that is revoked while %s loses its draft and its box", async when => {
+  await bob.sendMessage(room, { text: "Question" });
+  const login = about => loginOf("Ada")(about).catch(() => Promise.reject(new ParleyError("locked", "deactivated")));
+  opened.push(await openChat(proxy.url, await node.userName("Ada"), login));
+  const [{ chat }] = opened;
+  await render(screenOf(chat));
+  await press("Question");
+  await press("Reply");
+  await fireEvent.changeText(await screen.findByLabelText("Message"), "Not yet");
+  await becomes(() => isOnDisk("Not yet"), true);
+  if (when === "offline")
+    proxy.goDown();
+  await node.backend.deactivateUser("id:Ada", { log_out: true });
+  proxy.down = false;
+  await screen.findByText("You cannot write here");
+  expect(screen.queryByLabelText("Message")).toBeNull();
+  expect(screen.queryByText(/Question|Replying|Say hello/)).toBeNull();
+
+  await node.backend.reactivateUser("id:Ada");
+  chat.reconnect();
+  expect((await screen.findByLabelText("Message")).props.value).toBe("");
+  expect(screen.queryByText(/Replying/)).toBeNull();
 });
 
 test("the next user sees neither the open chat nor the draft of the last", async () => {

@@ -6,7 +6,7 @@ import { ChatList } from "./chat_list.js";
 import { Draft } from "./draft.js";
 import { Drafts } from "./drafts.js";
 import { Loaded } from "./loaded.js";
-import { isLoggedOut } from "./login.js";
+import { hasNoLogin, isLoggedOut, onRevocation } from "./login.js";
 import { limitsAt, type NodeLimits } from "./node_limits.js";
 import { People } from "./people.js";
 import type { Right } from "./permissions.js";
@@ -38,10 +38,19 @@ export class ChatState {
     this.limits = limitsAt(chat.url);
     this.invitations = new Loaded(chat, () => chat.invitations(), reload => [chat.on("invitation", reload)]);
     this.rights = new Loaded(chat, async () => chat.can ?? chat.profile(), reload => [chat.on("can", reload)]);
-    chat.on("reset", () => this.#unfinished.forEach(draft => {
+    const endTasks = () => this.#unfinished.forEach(draft => {
       draft.edits.clear();
       draft.setTask(undefined);
-    }));
+    });
+    chat.on("reset", endTasks);
+    onRevocation(chat, () => {
+      if (isLoggedOut(chat))
+        return;
+      this.drafts.delete();
+      this.drafts.changed();
+      this.#unfinished.forEach((_, key) => this.uploads.unstage(key));
+      endTasks();
+    });
     chat.on("state", () => {
       if (!isLoggedOut(chat))
         return;
@@ -57,7 +66,7 @@ export class ChatState {
 
   /** Whether the user has a right outside of rooms. It is true until a node has reported otherwise. */
   may(right: Right): boolean {
-    return !isLoggedOut(this.chat) && (this.chat.can?.includes(right) ?? true);
+    return !hasNoLogin(this.chat) && (this.chat.can?.includes(right) ?? true);
   }
 
   draft(key: string): Draft {

@@ -9,7 +9,7 @@ type Row = [conversation: string, text: string];
 /**
  * A user's unsent texts, by conversation. They have a database of their own, which can be deleted from the disk:
  * localStorage keeps removed values in its log. They stay in memory on a shared computer, and if the database fails.
- * Only `load` reports a change, so that a list is not drawn again for each key.
+ * `set` reports no change, so that a list is not drawn again for each key.
  */
 export class Drafts extends Observable {
   readonly #database: Database | undefined;

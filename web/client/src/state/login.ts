@@ -26,6 +26,31 @@ export function isLoggedOut(chat: Chat): boolean {
   return loggedOut.has(chat);
 }
 
+const revoked = new WeakSet<Chat>();
+
+/** Whether the user or the node has logged this device out. A revocation ends with the next login. */
+export const hasNoLogin = (chat: Chat): boolean =>
+  isLoggedOut(chat) || revoked.has(chat) || (chat.state.name === "refused" && chat.state.code === "revoked");
+
+/**
+ * Calls `listener` when the node has logged this device out, and no new login follows. A restored node also lacks
+ * devices, but nobody has revoked those.
+ */
+export function onRevocation(chat: Chat, listener: () => void): void {
+  let [wasDropped, wasReset] = [false, false];
+  chat.on("forgot", () => wasDropped = true);
+  chat.on("reset", () => wasReset = true);
+  chat.on("state", ({ name, code }) => {
+    if (name === "online") {
+      wasDropped = wasReset = false;
+      revoked.delete(chat);
+    } else if (name === "refused" && (wasDropped || code === "revoked") && !wasReset) {
+      revoked.add(chat);
+      listener();
+    }
+  });
+}
+
 /** Asks the app's backend, with the page's cookies. It answers `{ name, token }`, `{ jwt }`, or a JWT as text. */
 export const loginAt = (tokenUrl: string): Login => async ({ device }): Promise<Credentials> => {
   const path = tokenUrl.split("#")[0]!; // React Native's URL cannot change its query.

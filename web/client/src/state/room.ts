@@ -5,7 +5,7 @@ import { maxMembersWithReceipts } from "../limits.js";
 import { isMuted } from "../list.js";
 import { every, ifRetryable, inBackground, onNewHead, throttle } from "./background.js";
 import { onChange } from "./changes.js";
-import { isLoggedOut } from "./login.js";
+import { hasNoLogin, isLoggedOut } from "./login.js";
 import { Observable, type Stop } from "./observable.js";
 import { isDirectPermission, usualRank, type Permission } from "./permissions.js";
 
@@ -91,7 +91,7 @@ export class Room extends Observable {
   /** Whether the user may do that here now. Until a node has reported that, and with older nodes, the role decides. */
   may(permission: Permission): boolean {
     const { details, conversation: { can, peer, info } } = this;
-    if (isLoggedOut(this.chat))
+    if (hasNoLogin(this.chat))
       return false;
     if (peer && !can?.[0]) // The user's next message begins the chat, or opens it again.
       return isDirectPermission(permission) && (!!info || (this.chat.can?.includes("begin_chats") ?? true));
@@ -277,6 +277,7 @@ export class Room extends Observable {
       conversation.on("can", this.changed),
       chat.on("can", this.changed),
       chat.on("state", this.#loadSoon),
+      chat.on("state", this.changed),
       chat.on("push", ({ member, value }) => member === "people" && value.closed && this.#loadSoon()),
       chat.on("forgot", () => this.#forget()),
       chat.on("removed", removed => removed === conversation && this.#forget()),

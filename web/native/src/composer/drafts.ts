@@ -2,7 +2,7 @@
 
 import { useSyncExternalStore } from "react";
 
-import { inBackground, isLoggedOut, throttle, type ChatState } from "../../../client/src/internal.js";
+import { hasNoLogin, inBackground, throttle, type ChatState } from "../../../client/src/internal.js";
 import type { Details } from "../../../client/src/store/store.js";
 import { useChatState } from "../state.js";
 
@@ -18,6 +18,7 @@ class Drafts {
 
   constructor(private readonly state: ChatState) {
     this.#loaded = this.#load().catch(() => undefined);
+    state.drafts.subscribe(() => this.#texts.forEach((_, key) => this.changed(key)));
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -46,7 +47,7 @@ class Drafts {
   async #load(): Promise<void> {
     const { chat, drafts } = this.state;
     const [row]: Row[] = await chat.store.read("details", rowKey);
-    for (const [key, text] of isLoggedOut(chat) ? [] : row?.drafts ?? [])
+    for (const [key, text] of hasNoLogin(chat) ? [] : row?.drafts ?? [])
       if (!this.textOf(key)) {
         drafts.set(key, text);
         this.changed(key);

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactE
 import { AppState, FlatList, Pressable, StyleSheet, View } from "react-native";
 
 import type { Said, Shown } from "../../../client/src/index.js";
-import { draftKey, inBackground } from "../../../client/src/internal.js";
+import { draftKey, hasNoLogin, inBackground } from "../../../client/src/internal.js";
 import { useMessages } from "../../../client/src/react.js";
 import { useLook } from "../look/look.js";
 import { TimelineContext, type MessageOptions, type TimelineScope } from "../message/context.js";
@@ -108,7 +108,7 @@ function Messages({ at, focused = true, conversation, thread, onOpenThread, onOp
   return (
     <TimelineContext.Provider value={scope}>
       <View style={layout.fill}>
-        {isEmpty && <View style={layout.cover}>
+        {isEmpty && !hasNoLogin(chat) && <View style={layout.cover}>
           {error ? <Failure reason="conversation" text={errorText(error)} />
             : <Empty reason={loaded ? "noMessages" : "connecting"} text={t(loaded ? "noMessages" : "connecting")} />}
         </View>}
