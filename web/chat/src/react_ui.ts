@@ -32,7 +32,7 @@ interface CommonProps {
   /** The list has only the rooms with all of these tags. */
   tags?: string[];
   /** The origins from which avatars are loaded that users have set by URL. */
-  avatarOrigins?: string[];
+  avatarOrigins?: string[] | string;
   /** By default `bubbles`. */
   messageStyle?: MessageStyle;
   /** With it, "Copy link" copies the app's own URLs. */
@@ -169,7 +169,7 @@ function useElement(tag: string, chat: Chat | undefined, props: AllProps, attrib
 
   const target = typeof conversation !== "object" ? conversation
     : conversation.peer && !conversation.info ? `@${conversation.peer}` : conversation.id;
-  const named = { tags: tags?.join(), "avatar-origins": avatarOrigins?.join(), "message-style": messageStyle };
+  const named = { tags: tags?.join(), "avatar-origins": avatarOrigins?.toString(), "message-style": messageStyle };
   return createElement(tag, { ...rest, ...attributes, ...named, ref, conversation: target, class: className },
     actions && createElement("div", { slot: "actions" }, actions),
     icon && createElement("span", { slot: "icon", style: { display: "flex" } }, icon),

@@ -99,7 +99,9 @@ suite("the screens in a browser", stop, () => {
     await node.backend.putUser(`id:${bob.appId}`, { avatar: trusted });
     await eve.setProfile({ avatar: own });
     await Promise.all([bob, eve].map(each => each.with(ada.user).send("Hello")));
-    for (const [avatarOrigins, expected] of [[undefined, [trusted]], [[node.url], [trusted, own]]]) {
+    for (const [avatarOrigins, expected] of [
+      [undefined, [trusted]], [[node.url], [trusted, own]], [`https://a.example, ${node.url}`, [trusted, own]],
+    ]) {
       const page = await open(ada, { look: { avatarOrigins } });
       await Promise.all(["Bob", "Eve"].map(name => rowOf(page, name).waitFor()));
       await becomes(() => page.evaluate(() =>

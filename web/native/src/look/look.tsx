@@ -33,8 +33,8 @@ export interface ChatLookProps {
   adapters?: Adapters;
   /** The edges that the screens keep clear, such as those of `useSafeAreaInsets`. */
   insets?: Partial<Insets>;
-  /** The origins from which avatars are loaded that users have set by URL. */
-  avatarOrigins?: string[];
+  /** The origins from which avatars are loaded that users have set by URL. A string has commas between them. */
+  avatarOrigins?: string[] | string;
   children?: ReactNode;
 }
 
@@ -50,7 +50,7 @@ function lookOf(props: ChatLookProps, theme: "light" | "dark") {
     parts: props.parts ?? {},
     adapters: props.adapters ?? {},
     insets: { top: 0, bottom: 0, left: 0, right: 0, ...props.insets },
-    avatarOrigins: props.avatarOrigins,
+    avatarOrigins: typeof props.avatarOrigins === "string" ? props.avatarOrigins.split(",") : props.avatarOrigins,
   };
 }
 
