@@ -9,6 +9,7 @@ import type { Page } from "playwright-core";
 import { blobOf, paintPicture } from "../../chat/test/media.js";
 import { grow } from "../../client/src/growing.js";
 import { userId, type Said } from "../../client/src/index.js";
+import { isMuted } from "../../client/src/list.js";
 import { Proxy } from "../../test/proxy.js";
 import { suite } from "../../test/suite.js";
 import { becomes, until } from "../../test/wait.js";
@@ -402,6 +403,18 @@ suite("the screens in a browser", stop, () => {
     assert.equal(await box(muted).count(), 0);
     await act(page, "Keep", "Ban the author…", "Ban");
     await becomes(async () => (await room.members("banned")).map(x => x.name), [ada.user]);
+  });
+
+  it("actions: a moderator undoes a mute and a ban", async () => {
+    const { ada, bob, room } = await garden();
+    await ada.conversation(room.id).send("Rude");
+    const page = await open(bob, { room: room.id });
+    await act(page, "Rude", "Mute the author…", "1 hour");
+    await act(page, "Rude", "Unmute");
+    await becomes(async () => (await room.members()).some(x => isMuted(x)), false);
+    await act(page, "Rude", "Ban the author…", "Ban");
+    await act(page, "Rude", "Unban");
+    await becomes(() => room.members("banned"), []);
   });
 
   it("all: themes, Arabic from right to left, and safe areas", async () => {

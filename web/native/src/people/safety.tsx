@@ -3,8 +3,9 @@
 import { useState, type ReactElement } from "react";
 import { Pressable, StyleSheet, TextInput, View } from "react-native";
 
-import type { Reason } from "../../../client/src/index.js";
-import { deletedName, type ChatState, type Room } from "../../../client/src/internal.js";
+import type { Conversation, Reason } from "../../../client/src/index.js";
+import { deletedName, inBackground, type ChatState, type Room } from "../../../client/src/internal.js";
+import { isMuted } from "../../../client/src/list.js";
 import { useLook } from "../look/look.js";
 import { duration, mayActOn, reportReasons, t } from "../shared.js";
 import { layout } from "../ui/controls.js";
@@ -35,13 +36,25 @@ export function blockItem(state: ChatState, user: string): MenuItem | false {
 }
 
 export function moderationItems({ people }: ChatState, room: Room, author: string): NonNullable<Page["items"]> {
-  const mute = (muted_until: number | "forever") => room.conversation.changeMembers([author], { muted_until });
+  const change = async (what: Parameters<Conversation["changeMembers"]>[1]) => {
+    await room.conversation.changeMembers([author], what);
+    inBackground(room.load()); // Only a user who sees the room's log gets a push.
+  };
+  const mute = (muted_until: number | "forever") => change({ muted_until });
   const name = people.nameOf(author);
+  const member = room.members.find(each => each.name === author);
+  const isBanned = room.banned.some(each => each.name === author);
+  // A large room loads only its first members, and the bans need `see_log`. In doubt the menu has both directions.
+  const mayBeMuted = member ? isMuted(member) : !isBanned && room.members.length < (room.details?.total ?? 0);
+  const mayBeBanned = isBanned || (!member && !room.may("see_log"));
   return mayActOn(room, author) ? [
-    room.may("mute") && { icon: "mute", label: t("muteAuthor"), opens: mutePage(name, mute, t("authorMuted")) },
-    room.may("ban") && { icon: "ban", label: t("banAuthor"), danger: true, opens: {
+    room.may("mute") && !isMuted(member) && !isBanned
+      && { icon: "mute", label: t("muteAuthor"), opens: mutePage(name, mute, t("authorMuted")) },
+    room.may("mute") && mayBeMuted && { icon: "bell", label: t("unmuteMember"), run: () => mute(0) },
+    room.may("ban") && !isBanned && { icon: "ban", label: t("banAuthor"), danger: true, opens: {
       title: t("banWhom", name), content: choose => <Ban room={room} user={author} choose={choose} />,
     } },
+    room.may("ban") && mayBeBanned && { icon: "check", label: t("unban"), run: () => change({ change: "unban" }) },
   ] : [];
 }
 
