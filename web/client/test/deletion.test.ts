@@ -7,6 +7,7 @@ import { addBackend } from "../../test/backend.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
+import { stateOf } from "../src/internal.js";
 import { LiveList } from "../src/list.js";
 import type { Conversation } from "../src/node.js";
 import { cacheTables, sealingTables, userTables } from "../src/store/store.js";
@@ -31,6 +32,16 @@ async function storesNeedle({ store }: Client): Promise<boolean> {
 }
 
 suite("a deleted conversation", () => node.remove(), () => {
+  it("loses its drafts, also those of threads", async () => {
+    const [ada, bob] = await pair(node);
+    const [room, { drafts }] = [await ada.chat.createRoom("club", [bob.name]), stateOf(ada.chat)];
+    const keys = [room.id, `${room.id}/2`, ada.chat.with(bob.name).id];
+    await until(() => room.info);
+    keys.forEach(key => drafts.set(key, "unsent"));
+    await remove(room, ada);
+    await becomes(() => keys.map(key => drafts.get(key)), ["", "", "unsent"]);
+  });
+
   it("loses its row, title and data, and is in no list of hidden ones", async () => {
     const [ada, bob] = await pair(node);
     const { room: id } = await backend<{ room: string }>("PUT", "rooms/key:order",

@@ -197,6 +197,32 @@ test.each(["online", "offline"])("a device that is revoked while %s loses its dr
   expect(screen.queryByText(/Replying/)).toBeNull();
 });
 
+test.each(["open", "not mounted"])("a room that is deleted while its screen is %s loses its draft", async when => {
+  await render(messengerOf(await start()));
+  await press("Garden");
+  await screen.findByText(/^\d members$/);
+  await fireEvent.changeText(await screen.findByLabelText("Message"), "Not yet");
+  const hasDraft = async () => JSON.stringify(await opened[0].store.read("details")).includes("Not yet");
+  await becomes(hasDraft, true);
+  if (when === "open") {
+    await node.backend.deleteConversation(room);
+    await becomes(() => opened[0].chat.conversation(room).info, undefined);
+    await screen.findByText("Deleted room");
+    await becomes(() => screen.queryAllByLabelText("Message").length, 0);
+    expect(screen.queryByText(/^\d members$/)).toBeNull();
+  } else {
+    await screen.unmount();
+    await quit();
+    const chat = await start();
+    await chat.cacheLoaded;
+    await node.backend.deleteConversation(room);
+    await becomes(() => chat.conversation(room).info, undefined);
+    await becomes(() => opened[0].store.read("list", room), []);
+    await render(screenOf(chat));
+  }
+  await becomes(hasDraft, false);
+});
+
 test("the next user sees neither the open chat nor the draft of the last", async () => {
   await render(messengerOf(await start()));
   await press("Garden");

@@ -43,6 +43,7 @@ export class ChatState {
       draft.setTask(undefined);
     });
     chat.on("reset", endTasks);
+    chat.on("removed", ({ id }) => this.drafts.remove(id));
     onRevocation(chat, () => {
       if (isLoggedOut(chat))
         return;

@@ -54,6 +54,14 @@ export class Drafts extends Observable {
     }
   }
 
+  /** Removes the drafts of a conversation and of its threads. */
+  remove(conversation: string): void {
+    for (const key of [...this.#saved.keys(), ...this.#unsaved.keys()])
+      if (key.startsWith(conversation))
+        this.set(key, "");
+    this.changed();
+  }
+
   delete(): void {
     [this.#saved, this.#unsaved].forEach(texts => texts.clear());
     if (this.#database)

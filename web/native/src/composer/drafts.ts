@@ -8,7 +8,7 @@ import { useChatState } from "../state.js";
 
 /** DO NOT CHANGE: the drafts are one row of the table `details`, whose other keys are ids of conversations. */
 const rowKey = "ui-drafts";
-type Row = Details & { drafts?: [key: string, text: string][] };
+type Row = Details & { drafts?: [key: string, text: string, wasListed?: boolean][] };
 
 class Drafts {
   revision = 0;
@@ -44,11 +44,19 @@ class Drafts {
     inBackground(this.#save());
   });
 
+  #isListed(key: string): boolean {
+    return !!this.state.chat.conversation(key.split("/")[0]!).info;
+  }
+
+  /** A conversation may have been deleted while no screen was mounted. */
   async #load(): Promise<void> {
     const { chat, drafts } = this.state;
     const [row]: Row[] = await chat.store.read("details", rowKey);
-    for (const [key, text] of hasNoLogin(chat) ? [] : row?.drafts ?? [])
-      if (!this.textOf(key)) {
+    await chat.cacheLoaded;
+    for (const [key, text, wasListed] of hasNoLogin(chat) ? [] : row?.drafts ?? [])
+      if (wasListed && !this.#isListed(key)) {
+        this.#reportSoon();
+      } else if (!this.textOf(key)) {
         drafts.set(key, text);
         this.changed(key);
       }
@@ -58,7 +66,9 @@ class Drafts {
   async #save(): Promise<void> {
     await this.#loaded;
     const { chat } = this.state;
-    const row: Row = { drafts: [...this.#texts].filter(([, text]) => text) };
+    const row: Row = {
+      drafts: [...this.#texts].filter(([, text]) => text).map(([key, text]) => [key, text, this.#isListed(key)]),
+    };
     if (chat.state.name !== "refused")
       await chat.store.save([["details", rowKey, row.drafts![0] && row]]);
   }

@@ -1,4 +1,4 @@
-import { useState, type ReactElement } from "react";
+import { useEffect, useState, type ReactElement } from "react";
 import { StyleSheet, View } from "react-native";
 
 import type { Conversation } from "../../../client/src/index.js";
@@ -15,11 +15,15 @@ import { Words } from "../ui/words.js";
 
 export function Header({ conversation, thread, onBack }:
   { conversation: Conversation; thread?: number; onBack: () => void }): ReactElement {
-  const [{ people }, { details }, { colors, insets }] = [useChatState(), useSharedRoom(conversation), useLook()];
+  const [{ chat, people }, room, { colors, insets }] = [useChatState(), useSharedRoom(conversation), useLook()];
   const { peer } = conversation;
   const presence = usePresence(peer === deletedName ? undefined : peer);
   const [hasMenu, setMenu] = useState(false);
-  const name = people.titleOf(conversation);
+  const [wasRemoved, setRemoved] = useState(false);
+  useEffect(() => chat.on("removed", removed => removed === conversation && setRemoved(true)), [conversation]);
+  // The room keeps its last details after a deletion or a logout.
+  const details = conversation.title && conversation.title !== deletedName ? room.details : undefined;
+  const name = people.titleOf(conversation) || (wasRemoved ? t("deletedRoom") : "");
   const title = thread ? t("thread") : name;
   const subtitle = thread ? name : peer ? describePresence(presence) : details ? t("memberCount", details.total) : "";
   const openMenu = () => setMenu(true);
