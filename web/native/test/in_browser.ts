@@ -383,6 +383,32 @@ suite("the screens in a browser", stop, () => {
     assert.deepEqual(contacts.map(x => x.name), [bob.user]);
   });
 
+  it("actions: offline, a block and a report fail at once, and the form keeps the report", async () => {
+    const [{ ada, room }, proxy] = await Promise.all([garden(), new Proxy(Number(new URL(node.url).port)).start()]);
+    await room.send("Buy now");
+    const page = await open(ada, { room: room.id, url: proxy.url });
+    await inTimeline(page, "Buy now").waitFor();
+    proxy.goDown();
+    await page.getByText(/^Offline/).waitFor();
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 3_600_000); // No request times out.
+    await act(page, "Buy now", "Block");
+    await page.getByText(/^The server cannot be reached/).waitFor();
+    await page.clock.resume();
+
+    await act(page, "Buy now", "Report message");
+    await page.getByRole("radio", { name: /^Spam/ }).click();
+    await page.getByRole("dialog").getByRole("textbox").fill("Every day");
+    await choose(page, "Send report");
+    await page.getByRole("dialog").getByText(/^The server cannot be reached/).waitFor();
+    assert.equal(await page.getByRole("dialog").getByRole("textbox").inputValue(), "Every day");
+    proxy.down = false;
+    await page.getByText(/^Offline/).waitFor({ state: "detached" });
+    await choose(page, "Send report");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+    assert.deepEqual((await ada.reports()).map(x => x.reason), ["spam"]);
+  });
+
   it("actions: a moderator pins, deletes, mutes and bans; a control without its adapter is hidden", async () => {
     const { ada, bob, room } = await garden();
     for (const text of ["Keep", "Rude"])

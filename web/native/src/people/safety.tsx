@@ -1,14 +1,16 @@
 // The menu items for reports, blocks, and what a moderator may do about an author.
 
-import { useState, type ReactElement } from "react";
+import { useEffect, useRef, useState, type ReactElement } from "react";
 import { Pressable, StyleSheet, TextInput, View } from "react-native";
 
 import type { Conversation, Reason } from "../../../client/src/index.js";
 import { deletedName, inBackground, type ChatState, type Room } from "../../../client/src/internal.js";
 import { isMuted } from "../../../client/src/list.js";
 import { useLook } from "../look/look.js";
-import { duration, mayActOn, reportReasons, t } from "../shared.js";
+import { duration, errorText, mayActOn, reportReasons, t } from "../shared.js";
+import { useChatState } from "../state.js";
 import { layout } from "../ui/controls.js";
+import { useToast, whileOnline } from "../ui/screen.js";
 import { Confirm, mutePage, type Choose, type MenuItem, type Page } from "../ui/sheet.js";
 import { Words } from "../ui/words.js";
 
@@ -28,16 +30,15 @@ export function blockItem(state: ChatState, user: string): MenuItem | false {
   const { chat, people } = state;
   if (user === chat.user || user === deletedName)
     return false;
-  return people.isBlocked(user) ? { icon: "check", label: t("unblock"), run: () => chat.changeContact(user, "unblock") }
-    : state.may("block") && {
-      icon: "hide", label: t("block"), danger: true, run: () => chat.changeContact(user, "block"),
-      success: t("error_blocked"),
-    };
+  const change = (what: "block" | "unblock") => () => whileOnline(chat, () => chat.changeContact(user, what));
+  return people.isBlocked(user) ? { icon: "check", label: t("unblock"), run: change("unblock") }
+    : state.may("block")
+      && { icon: "hide", label: t("block"), danger: true, run: change("block"), success: t("error_blocked") };
 }
 
 export function moderationItems({ people }: ChatState, room: Room, author: string): NonNullable<Page["items"]> {
   const change = async (what: Parameters<Conversation["changeMembers"]>[1]) => {
-    await room.conversation.changeMembers([author], what);
+    await whileOnline(room.chat, () => room.conversation.changeMembers([author], what));
     inBackground(room.load()); // Only a user who sees the room's log gets a push.
   };
   const mute = (muted_until: number | "forever") => change({ muted_until });
@@ -58,9 +59,25 @@ export function moderationItems({ people }: ChatState, room: Room, author: strin
   ] : [];
 }
 
+/** It stays open until the node has the report, so that a failure loses no text. */
 function Report({ send, choose }: { send: Send; choose: Choose }): ReactElement {
-  const { colors, isRtl } = useLook();
+  const [{ chat }, { colors, isRtl }, toast] = [useChatState(), useLook(), useToast()];
   const [[reason, setReason], [text, setText]] = [useState<Reason>(), useState("")];
+  const [[isSending, setSending], [failure, setFailure]] = [useState(false), useState("")];
+  const isOpen = useRef(false);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => void (isOpen.current = false);
+  }, []);
+  const submit = () => {
+    setSending(true);
+    setFailure("");
+    void whileOnline(chat, () => send(reason!, text.trim())).then(() => {
+      if (isOpen.current)
+        choose({});
+      toast(t("reported"));
+    }, error => (isOpen.current ? setFailure : toast)(errorText(error))).then(() => setSending(false));
+  };
   return <>
     <Choice label={t("reason")} value={reason} onChange={setReason}
       options={reportReasons.map(each => [each, t(`reason_${each}`)])} />
@@ -68,15 +85,16 @@ function Report({ send, choose }: { send: Send; choose: Choose }): ReactElement 
       placeholderTextColor={colors.faint} value={text} onChangeText={setText}
       style={[styles.field, { color: colors.text, backgroundColor: colors.surface },
         !text && { textAlign: isRtl ? "right" : "left" }]} />
-    <Confirm choose={choose} disabled={!reason}
-      item={{ label: t("sendReport"), run: () => send(reason!, text.trim()), success: t("reported") }} />
+    {!!failure && <Words role="alert" size="medium" tone="danger" style={styles.failure}>{failure}</Words>}
+    <Confirm choose={choose} disabled={!reason || isSending} item={{ label: t("sendReport") }} onConfirm={submit} />
   </>;
 }
 
 function Ban({ room, user, choose }: { room: Room; user: string; choose: Choose }): ReactElement {
   const [[seconds, setSeconds], [wipe, setWipe]] = [useState(0), useState(0)];
   const periods = (zero: string) => [0, hour, day, 7 * day].map((x): [number, string] => [x, x ? duration(x) : zero]);
-  const run = () => room.conversation.expel([user], { until: seconds && room.chat.now() + seconds * 1e6, wipe });
+  const run = () => whileOnline(room.chat,
+    () => room.conversation.expel([user], { until: seconds && room.chat.now() + seconds * 1e6, wipe }));
   return <>
     <Choice label={t("banFor")} value={seconds} onChange={setSeconds} options={periods(t("forEver"))} />
     <Choice label={t("wipe")} value={wipe} onChange={setWipe} options={periods(t("nothing"))} />
@@ -104,6 +122,7 @@ function Choice<Value>({ label, value, options, onChange }:
 
 const styles = StyleSheet.create({
   choice: { gap: 8, paddingHorizontal: 20, paddingVertical: 10 },
+  failure: { paddingHorizontal: 20, paddingTop: 10 },
   options: { flexDirection: "row", flexWrap: "wrap", gap: 8 },
   option: { minHeight: 38, paddingHorizontal: 14, borderRadius: 19 },
   field: { minHeight: 72, marginHorizontal: 20, marginTop: 4, padding: 12, borderRadius: 14, fontSize: 16,

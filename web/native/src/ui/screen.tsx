@@ -3,6 +3,7 @@
 import { createContext, useContext, useEffect, useState, type ReactElement, type ReactNode } from "react";
 import { AccessibilityInfo, Platform, StyleSheet, View, type ViewProps } from "react-native";
 
+import { ParleyError, type Chat } from "../../../client/src/index.js";
 import { useLook, WithLook } from "../look/look.js";
 import { errorCode, errorText, t } from "../shared.js";
 import { Words } from "./words.js";
@@ -66,6 +67,13 @@ export function useAttempt(): Attempt {
   const toast = useToast();
   return (action, success) => void new Promise(resolve => resolve(action())).then(() => success && toast(success),
     error => toast(errorCode(error) === "no_permission" ? t("needsPermission") : errorText(error)));
+}
+
+/** A request would wait 30 seconds for a connection, so this fails at once without one. */
+export async function whileOnline<Result>(chat: Chat, request: () => Promise<Result>): Promise<Result> {
+  if (chat.wasOffline || (!await chat.settledSoon() && chat.state.name !== "refused"))
+    throw new ParleyError("offline", "offline", true);
+  return request();
 }
 
 const styles = StyleSheet.create({

@@ -85,12 +85,12 @@ function Item({ item: { icon, label, danger }, onPress }: { item: MenuItem; onPr
   );
 }
 
-/** The buttons of a page that asks before it acts. */
-export function Confirm({ item, choose, disabled }: { item: MenuItem; choose: Choose; disabled?: boolean }) {
+/** The buttons of a page that asks before it acts. With `onConfirm` the sheet stays open. */
+export function Confirm({ item, choose, disabled, onConfirm = () => choose(item) }:
+  { item: MenuItem; choose: Choose; disabled?: boolean; onConfirm?: () => void }) {
   return (
     <View style={styles.buttons}>
-      <Button label={item.label} tone={item.danger ? "danger" : "accent"} disabled={disabled}
-        onPress={() => choose(item)} />
+      <Button label={item.label} tone={item.danger ? "danger" : "accent"} disabled={disabled} onPress={onConfirm} />
       <Button label={useLook().labels.cancel} tone="surface" onPress={() => choose({})} />
     </View>
   );
