@@ -464,6 +464,18 @@ suite("the screens in a browser", stop, () => {
     await isAccessible(page);
   });
 
+  it("all: a picture inside an app's part has equal margins in its bubble", async () => {
+    const { ada, room } = await garden();
+    const page = await open(ada, { room: room.id, withParts: true });
+    const file = blobOf(await paintPicture(page, "a.png"));
+    await room.sendFiles([{ file, width: 600, height: 400 }], { text: "Hi" });
+    const [left, right] = await button(page, "a.png").evaluate(picture => {
+      const [inner, outer] = [picture, picture.closest("[tabindex='-1']")!].map(x => x.getBoundingClientRect());
+      return [inner!.left - outer!.left, outer!.right - inner!.right];
+    });
+    assert.equal(right, left);
+  });
+
   it("all: an app replaces parts, and wraps the default ones", async () => {
     const { ada, room } = await garden();
     await room.send("Hello");

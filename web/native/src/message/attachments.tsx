@@ -13,6 +13,7 @@ import { Words } from "../ui/words.js";
 import { useOpenLink, useTimeline, type MessageProps } from "./context.js";
 import { VoiceNote } from "./voice_note.js";
 
+export const bubblePadding = 12;
 const gap = 2;
 /** A narrower picture would leave no room for its caption. */
 const minWidth = 180;
@@ -21,18 +22,20 @@ const minWidth = 180;
 export const picturesOf = (message: Shown & Said): FileRef[] =>
   filesOf(message).filter(file => showsAsPicture(file) && file.url);
 
-/** Returns the width of a message's pictures, and the size of each. Several stand in two columns. */
+/** Returns the width of a bubble with pictures, and the size of each. Several stand in two columns. */
 export function usePictureSizes(pictures: FileRef[]) {
-  const most = Math.min(280, Math.round(useWindowDimensions().width * 0.68));
+  const padding = useLook().parts.messageBody ? 2 * bubblePadding : 0; // It surrounds the app's part.
+  const most = Math.min(280, Math.round(useWindowDimensions().width * 0.68)) - padding;
   if (pictures.length === 1) {
     const { width, height } = frameSize(pictures[0]!, most);
     const size = { width: Math.max(width, minWidth), height: Math.max(height, 96) };
-    return { width: size.width, sizes: [size] };
+    return { width: size.width + padding, sizes: [size] };
   }
   const half = Math.floor((most - gap) / 2);
   const width = 2 * half + gap;
   const isWide = (at: number) => at === 0 && pictures.length % 2 === 1;
-  return { width, sizes: pictures.map((_, at) => ({ width: isWide(at) ? width : half, height: half })) };
+  const sizes = pictures.map((_, at) => ({ width: isWide(at) ? width : half, height: half }));
+  return { width: width + padding, sizes };
 }
 
 export function Pictures({ message }: MessageProps): ReactElement {

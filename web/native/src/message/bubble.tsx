@@ -11,7 +11,7 @@ import { useChatState } from "../state.js";
 import { layout } from "../ui/controls.js";
 import { Icon, type IconName } from "../ui/icon.js";
 import { Words } from "../ui/words.js";
-import { OtherFiles, Pictures, picturesOf, usePictureSizes } from "./attachments.js";
+import { bubblePadding, OtherFiles, Pictures, picturesOf, usePictureSizes } from "./attachments.js";
 import { Annotations, PlaceCard, Quote } from "./cards.js";
 import { useTimeline, type MessageProps } from "./context.js";
 import { Poll } from "./poll.js";
@@ -108,7 +108,7 @@ export const bubbleStyles = StyleSheet.create({
   bubble: { maxWidth: "100%", borderRadius: 18, overflow: "hidden" },
   own: { borderTopEndRadius: 6 },
   other: { borderTopStartRadius: 6 },
-  padded: { paddingHorizontal: 12, paddingVertical: 7 },
+  padded: { paddingHorizontal: bubblePadding, paddingVertical: 7 },
 });
 
 const styles = StyleSheet.create({
