@@ -284,6 +284,21 @@ test("an offline start shows pictures and avatars, and plays a voice note", asyn
   }
 });
 
+test("a picture that waits in the outbox shows as a picture, also after a restart", async () => {
+  await bob.sendMessage(room, { text: "Hello" });
+  const chat = await start();
+  await render(screenOf(chat));
+  await screen.findByText("Hello");
+  proxy.goDown();
+  chat.conversation(room).sendFile(fileOf("rose.gif", "image/gif", gifOf("photo")), { width: 1, height: 1 })
+    .catch(() => undefined); // The restart rejects it.
+  const isShown = () => shownUris().includes(`data:image/gif;base64,${gifOf("photo").toString("base64")}`);
+  await becomes(isShown, true);
+  await quit();
+  await render(screenOf(await start()));
+  await becomes(isShown, true);
+});
+
 test("at most 32 MB of pictures are in memory, and the others load from their links", async () => {
   const garden = (await startBob()).conversation(room);
   for (let i = 0; i < 5; ++i)

@@ -111,6 +111,11 @@ export class Outbox extends Emitter<{ change: Entry }> {
       }
   }
 
+  /** For a screen that shows the files of an entry before the node has them. */
+  filesOf(key: string): Promise<Attachment[]> {
+    return this.#uploads.open(key);
+  }
+
   drop(key: string): void {
     const entry = this.entries.get(key);
     if (!entry?.refused)

@@ -63,11 +63,17 @@ export class Uploads {
     this.held.delete(key);
   }
 
-  readonly upload: Upload = async (key, plainFor, options) => {
+  /** Returns the files of an entry, once they are prepared. */
+  async open(key: string): Promise<Attachment[]> {
     const own = await (this.held.get(key)?.ready ?? withLock(key, ignore));
     const all = await openCopy(this.#chat.store, key) ?? own;
     if (!all)
       throw fileLost();
+    return all;
+  }
+
+  readonly upload: Upload = async (key, plainFor, options) => {
+    const all = await this.open(key);
     const size = Math.max(...all.map(x => x.file.size));
     if (size > partBytes) // Hashing a large file takes minutes, so this first asks whether the node takes the size.
       await this.#chat.request("put_file", { sha256: "0".repeat(64), size }).catch((error: ParleyError) => {

@@ -18,9 +18,12 @@ const gap = 2;
 /** A narrower picture would leave no room for its caption. */
 const minWidth = 180;
 
-/** The node does not have the files of a waiting message yet. */
+/** The files of a waiting message have no link yet, and are read from the outbox. */
 export const picturesOf = (message: Shown & Said): FileRef[] =>
-  filesOf(message).filter(file => showsAsPicture(file) && file.url);
+  filesOf(message).filter(file => showsAsPicture(file) && (file.url || message.waiting));
+
+const progressText = ({ waiting }: Shown) => waiting?.progress && !waiting.refused
+  ? `${t("uploading")} ${numeral(Math.floor(100 * waiting.progress))}%` : undefined;
 
 /** Returns the width of a bubble with pictures, and the size of each. Several stand in two columns. */
 export function usePictureSizes(pictures: FileRef[]) {
@@ -51,13 +54,17 @@ export function Pictures({ message }: MessageProps): ReactElement {
 
 function Picture({ message, file, size }: MessageProps & { file: FileRef; size: { width: number; height: number } }) {
   const [{ openMenu, openPicture, onOpenFile }, { colors }] = [useTimeline(), useLook()];
-  const { uri, failed, onError } = usePicture(file.thumbnail ?? file);
+  const [index, waiting] = [filesOf(message).indexOf(file), file.url ? undefined : message.waiting];
+  const { uri, failed, onError } =
+    usePicture(waiting ? { type: file.type, size: file.size, queued: [waiting.key, index] } : file.thumbnail ?? file);
+  const progress = progressText(message);
   return (
     <Pressable role="button" aria-label={inPlainOrder(file.name)} onLongPress={() => openMenu(message)}
-      onPress={() => onOpenFile ? onOpenFile(file) : openPicture(message, filesOf(message).indexOf(file))}
+      onPress={() => waiting ? openMenu(message) : onOpenFile ? onOpenFile(file) : openPicture(message, index)}
       style={[layout.centre, size, { backgroundColor: colors.line }]}>
-      <Icon name={failed ? "alert" : "picture"} size={28} />
+      <Icon name={failed && !waiting ? "alert" : "picture"} size={28} />
       {!!uri && <Image source={{ uri }} onError={onError} style={layout.cover} />}
+      {!!progress && <Words size="tiny" style={styles.progress}>{progress}</Words>}
     </Pressable>
   );
 }
@@ -75,7 +82,6 @@ export function OtherFiles({ message }: MessageProps): ReactElement {
 function File({ message, file }: MessageProps & { file: FileRef }): ReactElement {
   const [chat, { colors }, { onOpenFile, openMenu }, openLink] = [useChat(), useLook(), useTimeline(), useOpenLink()];
   const canOpen = !!file.url && (!!onOpenFile || !isFetched(chat, file));
-  const { progress, refused } = message.waiting ?? {};
   const open = () => !canOpen ? openMenu(message) : onOpenFile ? onOpenFile(file) : openLink(chat.link(file.url!));
   const icon = isVoiceNote(file) ? "mic" : file.type.startsWith("video/") ? "play"
     : file.type.startsWith("image/") ? "picture" : "file";
@@ -89,9 +95,7 @@ function File({ message, file }: MessageProps & { file: FileRef }): ReactElement
         <Words size="medium" bold numberOfLines={2}>
           {isVoiceNote(file) ? t("voiceNote") : inPlainOrder(file.name)}
         </Words>
-        <Words size="small" tone="faint">
-          {progress && !refused ? `${t("uploading")} ${numeral(Math.floor(100 * progress))}%` : sizeOfFile(file)}
-        </Words>
+        <Words size="small" tone="faint">{progressText(message) ?? sizeOfFile(file)}</Words>
       </View>
     </Pressable>
   );
@@ -99,6 +103,8 @@ function File({ message, file }: MessageProps & { file: FileRef }): ReactElement
 
 const styles = StyleSheet.create({
   pictures: { flexDirection: "row", flexWrap: "wrap", gap },
+  progress: { position: "absolute", top: 8, start: 8, paddingHorizontal: 7, borderRadius: 10, color: "#ffffff",
+    backgroundColor: "#000000a6" },
   voiceNote: { marginHorizontal: -4 },
   file: { flexDirection: "row", alignItems: "center", gap: 10, paddingVertical: 3 },
   fileIcon: { width: 42, height: 42, borderRadius: 12 },

@@ -9,7 +9,10 @@ import { useConnection } from "../../../client/src/react.js";
 import { useChatState } from "../state.js";
 
 /** A file of a message, or only the link of an avatar or of another small picture. */
-export type Medium = Partial<Thumbnail>;
+export interface Medium extends Partial<Thumbnail> {
+  /** In the place of a link: the key of an entry of the outbox, and the index of its file. */
+  queued?: [key: string, index: number];
+}
 
 /** The bytes of all pictures in memory. Those that no screen shows make room first. */
 const maxBytes = 32e6;
@@ -24,7 +27,8 @@ const pieceBytes = 6000;
 export const isFetched = (chat: Chat, file: Medium): boolean => chat.isViewer || !!file.key;
 
 async function dataUrlOf(chat: Chat, file: Medium): Promise<string | undefined> {
-  const blob = await chat.media(file as Thumbnail);
+  const { queued } = file;
+  const blob = queued ? (await chat.outbox.filesOf(queued[0]))[queued[1]]?.file : await chat.media(file as Thumbnail);
   if (!blob)
     return undefined;
   const bytes = new Uint8Array(await blob.arrayBuffer());
@@ -35,12 +39,13 @@ async function dataUrlOf(chat: Chat, file: Medium): Promise<string | undefined> 
 
 /**
  * Returns a URL from which a picture or a player gets the plain bytes. That is the file's link if it exceeds `room`,
- * or if React Native is too old to encode it.
+ * or if React Native is too old to encode it. A queued file has no link, so the result is empty then.
  */
 export async function sourceOf(chat: Chat, file: Medium, room = maxFileBytes): Promise<string> {
-  const encoded = isFetched(chat, file) ? await dataUrlOf(chat, file)
+  const { url = "", queued } = file;
+  const encoded = isFetched(chat, file) && !queued ? await dataUrlOf(chat, file)
     : (file.size ?? 0) <= room && await dataUrlOf(chat, file).catch(() => undefined);
-  return encoded || (file.url!.startsWith("/") ? chat.link(file.url!) : file.url!);
+  return encoded || (url.startsWith("/") ? chat.link(url) : url);
 }
 
 interface Held {
@@ -53,7 +58,8 @@ interface Held {
 /** By link, the least recently used first. A logout replaces the state, and so drops them. */
 const byState = new WeakMap<ChatState, Map<string, Held>>();
 
-const keyOf = ({ url = "", key = "" }: Medium) => `${url.replace(/[?&]ticket=[^&]*/, "")} ${key}`;
+const keyOf = ({ url = "", key = "", queued }: Medium) =>
+  queued?.join() ?? `${url.replace(/[?&]ticket=[^&]*/, "")} ${key}`;
 
 /** All components that show a picture share one copy of it. */
 function hold(state: ChatState, file: Medium): Held {
@@ -92,7 +98,7 @@ export function usePicture(file: Medium): { uri?: string; failed: boolean; onErr
     setAttempt(attempt + 1);
   }
   useEffect(() => {
-    if (!file.url)
+    if (!file.url && !file.queued)
       return;
     const held = hold(state, file);
     let isCurrent = true;
