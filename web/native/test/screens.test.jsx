@@ -339,6 +339,13 @@ test("the labels, colours, language and `renderContent` of release 1.1 still app
   await screen.findByText("Avbryt");
 });
 
+test("the part messageBody draws the root of a thread", async () => {
+  const { seq } = await (await startBob()).conversation(room).send({ kind: "offer", data: { price: 80 } });
+  const messageBody = ({ message, children }) => message.kind ? <Text>{message.data.price} EUR</Text> : children;
+  await render(<ChatLook parts={{ messageBody }}>{screenOf(await start(), { thread: seq })}</ChatLook>);
+  await screen.findByText("80 EUR");
+});
+
 test("the composer rises above the keyboard, which covers the lower inset", async () => {
   await render(<ChatLook insets={{ bottom: 34 }}>{screenOf(await start())}</ChatLook>);
   const box = await screen.findByLabelText("Message");

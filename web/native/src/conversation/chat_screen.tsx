@@ -1,11 +1,11 @@
 import { useState, type ReactElement } from "react";
-import { KeyboardAvoidingView, Pressable, StyleSheet, View } from "react-native";
+import { KeyboardAvoidingView, Pressable, ScrollView, StyleSheet, View } from "react-native";
 
 import type { Conversation, Message } from "../../../client/src/index.js";
 import { useRoom, useThread } from "../../../client/src/react.js";
 import { Composer, type ComposerProps } from "../composer/composer.js";
-import { useLook } from "../look/look.js";
-import { preview, t } from "../shared.js";
+import { Replaceable, useLook } from "../look/look.js";
+import { preview, summary, t } from "../shared.js";
 import { useChatState } from "../state.js";
 import { ConnectionNotice, layout, Notice } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
@@ -46,20 +46,27 @@ function Content({ keyboardOffset, onBack, ...props }: ChatScreenProps): ReactEl
 }
 
 function Root({ conversation, thread }: { conversation: Conversation; thread: number }): ReactElement | undefined {
-  const { root } = useThread(conversation, thread);
-  return root && <Banner icon="thread" message={root} />;
+  const [{ chat, people }, { root }] = [useChatState(), useThread(conversation, thread)];
+  if (root?.type !== "message" || people.isBlocked(root.sender))
+    return root && <Banner icon="thread" message={root} />;
+  const data = () =>
+    ({ conversation, message: root, own: root.sender === chat.user, text: summary(root, people.nameOf) });
+  return <Banner icon="thread" message={root} wrap={text => (
+    <ScrollView style={styles.root}><Replaceable part="messageBody" data={data}>{text}</Replaceable></ScrollView>
+  )} />;
 }
 
-function Banner({ icon, message }: { icon: "pin" | "thread"; message: Message }): ReactElement {
+function Banner({ icon, message, wrap = text => text }:
+  { icon: "pin" | "thread"; message: Message; wrap?: (text: ReactElement) => ReactElement }): ReactElement {
   const [{ people }, { colors }] = [useChatState(), useLook()];
   return (
     <View style={[styles.banner, { borderColor: colors.line }]}>
       <Icon name={icon} size={18} tone="accent" label={t(icon === "pin" ? "pinned" : "thread")} />
       <View style={layout.fill}>
         <Words size="small" bold numberOfLines={1}>{people.nameOf(message.sender)}</Words>
-        <Words size={icon === "pin" ? "small" : "medium"} tone="faint" numberOfLines={icon === "pin" ? 1 : 4}>
+        {wrap(<Words size={icon === "pin" ? "small" : "medium"} tone="faint" numberOfLines={icon === "pin" ? 1 : 4}>
           {people.isBlocked(message.sender) ? t("folded") : preview(message, people.nameOf, 300)}
-        </Words>
+        </Words>)}
       </View>
     </View>
   );
@@ -68,4 +75,5 @@ function Banner({ icon, message }: { icon: "pin" | "thread"; message: Message })
 const styles = StyleSheet.create({
   banner: { flexDirection: "row", alignItems: "center", gap: 13, paddingHorizontal: 17, paddingVertical: 8,
     borderBottomWidth: StyleSheet.hairlineWidth },
+  root: { maxHeight: 160, flexGrow: 0 },
 });
