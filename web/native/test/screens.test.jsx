@@ -223,6 +223,23 @@ test.each(["open", "not mounted"])("a room that is deleted while its screen is %
   await becomes(hasDraft, false);
 });
 
+test("a locked app tries again from its banner, and one that has logged out does not", async () => {
+  const chat = await start();
+  await render(messengerOf(chat));
+  await screen.findByText("Garden");
+  await node.backend.deactivateUser("id:Ada", {});
+  await screen.findAllByText(/^This account is locked/);
+  await node.backend.reactivateUser("id:Ada");
+  await waitFor(async () => {
+    for (const retry of screen.queryAllByText("Try again"))
+      await fireEvent.press(retry);
+    expect(chat.state.name).toBe("online");
+  });
+  await chat.logout();
+  await screen.findAllByText("You have logged out.");
+  expect(screen.queryByText("Try again")).toBeNull();
+});
+
 test("the next user sees neither the open chat nor the draft of the last", async () => {
   await render(messengerOf(await start()));
   await press("Garden");

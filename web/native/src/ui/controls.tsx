@@ -59,11 +59,12 @@ export function ConnectionNotice(): ReactElement | null {
     setOutcome(state.name);
   const isRefused = state.name === "refused";
   const text = isRefused ? errorText(state) : labels.offline;
-  const retry = isRefused ? undefined : () => chat.reconnect();
+  const hasEnded = isRefused && ["closed", "logged_out", "store_failed"].includes(state.code ?? "");
+  const retry = hasEnded ? undefined : () => chat.reconnect();
   return isRefused || outcome === "offline" ? (
     <Replaceable part="error" data={() => ({ reason: "connection" as const, text, retry })}>
       <Notice isError={isRefused} icon={isRefused ? "alert" : "clock"} text={text}>
-        {retry && <Action label={t("retryNow")} onPress={retry} />}
+        {retry && <Action label={isRefused ? labels.retry : t("retryNow")} onPress={retry} />}
       </Notice>
     </Replaceable>
   ) : null;
