@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """parleyctl top on a terminal, by its keys, against a real node."""
 import os
+import select
 import shlex
 import subprocess
 import tempfile
@@ -70,10 +71,14 @@ class Top(unittest.TestCase):
         ada = [os.path.join(BIN, "parley"), "--connect", self.clients, "--user", "ada"]
         given = {**os.environ, "HOME": self.home, "PARLEY_PASSWORD": "correct horse"}
         subprocess.run([*ada, "register"], env=given, check=True, stdout=subprocess.DEVNULL)
-        listener = subprocess.Popen([*ada, "listen"], env=given, stderr=subprocess.PIPE, text=True)
-        self.addCleanup(listener.stderr.close)
+        listener = subprocess.Popen([*ada, "listen"], env=given, stdout=subprocess.PIPE,
+                                    stderr=subprocess.DEVNULL)
+        self.addCleanup(listener.stdout.close)
         self.addCleanup(listener.wait)
         self.addCleanup(listener.kill)
+        while not select.select([listener.stdout], [], [], 0.1)[0]:  # Until it is online.
+            subprocess.run([*ada, "send", "--to", "ada", "hello"], env=given, check=True,
+                           stdout=subprocess.DEVNULL)
         self.sees("shard")
         self.press("f")
         self.sees("only this kind")
