@@ -39,6 +39,7 @@ BOOST_AUTO_TEST_CASE(a_connection_finds_only_the_users_that_it_has) {
     if (i % 6 == 0)
       both.push_back(user);
   }
+  std::ranges::sort(both);
   sent.mark_outdated(changes.take());
   BOOST_TEST((sent.take_outdated() == both));
 }
