@@ -131,7 +131,7 @@ export class ChatCore extends Emitter<Events> {
   wasOffline = false;
   /** @internal */
   tickets: Tickets | undefined;
-  /** @internal The blocked users of the store. They are loaded before its rows and messages. */
+  /** @internal The ids of the store's blocked users. They are loaded before its rows and messages. */
   storedBlocks: string[] | undefined;
   #options: Options;
   #tabs: Tabs;

@@ -135,9 +135,9 @@ export class Cache {
 
   /** The first page of the blocked users replaces the stored ones. */
   takeBlocks(contacts: Contact[], replaces?: boolean): void {
-    const names = new Set(replaces ? [] : this.#session.identity.blocked);
-    contacts.forEach(({ name, blocked }) => names[blocked ? "add" : "delete"](name));
-    this.#session.update({ blocked: [...names] });
+    const ids = new Set(replaces ? [] : this.#session.identity.blocked);
+    contacts.forEach(({ user_id, blocked }) => ids[blocked ? "add" : "delete"](user_id));
+    this.#session.update({ blocked: [...ids] });
   }
 
   receipt({ conversation, user_id, delivered, read }: Receipt): void {

@@ -1,6 +1,7 @@
 import type { Chat, Contact, Conversation, ParleyError, Presence, Profile } from "../index.js";
 import { delay, ignore } from "../util/basics.js";
 import { rethrowRetryable } from "../wire/errors.js";
+import { userId } from "../wire/ids.js";
 import { deletedName } from "../wire/messages.js";
 import { ifRetryable, inBackground } from "./background.js";
 import { Loaded } from "./loaded.js";
@@ -127,7 +128,7 @@ export class People extends Observable {
 
   /** Until the contacts are loaded, the stored blocks apply. */
   isBlocked(name: string): boolean {
-    return this.contacts.get(name)?.blocked ?? (!this.#hasContacts && !!this.chat.storedBlocks?.includes(name));
+    return this.contacts.get(name)?.blocked ?? (!this.#hasContacts && !!this.chat.storedBlocks?.includes(userId(name)));
   }
 
   /** Blocked users are in their own group only. */

@@ -63,7 +63,7 @@ export interface Identity {
   marks?: Record<string, number>;
   /** The `can` of the user's profile. */
   rights?: string[];
-  /** The names of the blocked users, as the node last listed or pushed them. */
+  /** The ids of the blocked users, as the node last listed or pushed them. Names would outlast an erasure. */
   blocked?: string[];
 }
 
