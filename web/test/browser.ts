@@ -4,6 +4,8 @@ import { execSync } from "node:child_process";
 
 import playwright, { chromium, type Browser, type BrowserContext, type BrowserType, type Page } from "playwright-core";
 
+import { eventually } from "./wait.js";
+
 const disabledFeatures = [
   // Each new window would load two pages for its address bar, and start a renderer that no test uses.
   "WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "SpareRendererForSitePerProcess",
@@ -52,8 +54,13 @@ export const databasesOf = (page: Page): Promise<unknown[]> => page.evaluate(asy
 ]);
 
 /** The tables in a site's storage buckets in which a text occurs. */
-export const tablesWith = (page: Page, text: string): Promise<string[]> => page.evaluate(async text => {
-  const result = <T>(request: IDBRequest<T>) => new Promise<T>(done => request.onsuccess = () => done(request.result));
+export const tablesWith = (page: Page, text: string) => eventually(() => page.evaluate(async text => {
+  // A logout may delete a bucket meanwhile. Its requests then fail or never end, and the search starts again.
+  const result = <T>(request: IDBRequest<T>) => new Promise<T>((done, fail) => {
+    request.onsuccess = () => done(request.result);
+    request.onerror = () => fail(request.error!);
+    setTimeout(() => fail(new Error("IndexedDB does not answer")), 5000);
+  });
   const buckets = (navigator as WithBuckets).storageBuckets!;
   const found: string[] = [];
   for (const bucket of await buckets.keys()) {
@@ -67,4 +74,4 @@ export const tablesWith = (page: Page, text: string): Promise<string[]> => page.
     }
   }
   return found;
-}, text);
+}, text));
