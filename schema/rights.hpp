@@ -10,7 +10,7 @@
 #include <vector>
 
 // The permissions of members in rooms, the rights of users, and the tables of both that backends
-// set. core/room/permissions.hpp and core/session/user_rights.hpp apply them.
+// set. core/room/permissions.hpp and core/access/ apply them.
 
 namespace parley {
 

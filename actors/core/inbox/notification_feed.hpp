@@ -8,8 +8,8 @@
 namespace parley::core {
 
 /// What a push service needs: who was away when something was written for them. A room says who was
-/// (core/room/absentees.hpp); the inbox knows whether the user has come meanwhile or wants to be
-/// left alone, and how much is unread. Each shard has a feed, in the order of the messages; a
+/// (core/room/members/absentees.hpp); the inbox knows whether the user has come meanwhile or wants
+/// to be left alone, and how much is unread. Each shard has a feed, in the order of the messages; a
 /// notification stands there until a service confirms it.
 class notification_feed {
 public:

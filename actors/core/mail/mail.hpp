@@ -495,7 +495,7 @@ struct unneeded_file {
   file_id file;
 };
 
-// What inboxes of two users tell each other (core/inbox/presence.hpp).
+// What inboxes of two users tell each other (core/inbox/people/presence.hpp).
 
 enum class note_kind : uint8_t {
   /// A contact came online. A passivated inbox misses this note, and sends its own at the next

@@ -8,7 +8,7 @@ namespace parley::core {
 
 /// Finds the users of one shard who still have the row of a contact request that ended long ago. It
 /// has a name, perhaps of a deleted account. Their inboxes are woken, and forget it
-/// (core/inbox/contact_book.hpp). Goes through all contacts, a page at a time, once in
+/// (core/inbox/people/contact_book.hpp). Goes through all contacts, a page at a time, once in
 /// limits::contact_sweep_every.
 class contact_sweep {
 public:

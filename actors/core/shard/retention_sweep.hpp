@@ -9,7 +9,7 @@
 namespace parley::core {
 
 /// Finds the conversations of one shard with messages that are over, so that rooms which
-/// sleep are woken to let them go (core/room/retention_line.hpp), and those that have
+/// sleep are woken to let them go (core/room/timeline/retention_line.hpp), and those that have
 /// housekeeping or a backfill to do. It reads them a page at a time, once in
 /// limits::retention_sweep_every: those that the catalog has as due, or all if the catalog is
 /// incomplete or the deployment has limits for all conversations.
