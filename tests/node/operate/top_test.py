@@ -76,7 +76,9 @@ class Top(unittest.TestCase):
         self.addCleanup(listener.stdout.close)
         self.addCleanup(listener.wait)
         self.addCleanup(listener.kill)
-        while not select.select([listener.stdout], [], [], 0.1)[0]:  # Until it is online.
+        until = time.monotonic() + PATIENCE
+        while not select.select([listener.stdout], [], [], 0.1)[0]:
+            self.assertLess(time.monotonic(), until, "the listener did not come online")
             subprocess.run([*ada, "send", "--to", "ada", "hello"], env=given, check=True,
                            stdout=subprocess.DEVNULL)
         self.sees("shard")
