@@ -36,6 +36,12 @@ struct effect {
     rows.push_back({k, {}});
   }
 
+  /// Adds the other's rows, which replace those with the same keys. It must clear no range.
+  void append(effect other) {
+    for (auto& x : other.rows)
+      put(x.key, std::move(x.value));
+  }
+
   /// Returns about how many bytes the rows take in an entry of the log, keys included.
   size_t weight() const noexcept {
     return bytes + rows.size() * weight_of_row(0);

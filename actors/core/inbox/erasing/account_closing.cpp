@@ -121,9 +121,7 @@ void account_closing::close(const std::function<void(effect)>& write) {
   state_.meter_account(change);
   state_.note_profile();
   auto tell = put_outbox(state_, {reminder}, change);
-  auto rest = devices_.forget_all();
-  for (auto& x : rest.rows)
-    change.put(x.key, std::move(x.value));
+  change.append(devices_.forget_all());
   io_.tell_webhooks(event_type::user_deleted, std::move(about));
   write(std::move(change));
   io_.commit({}, tell);

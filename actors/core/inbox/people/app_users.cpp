@@ -23,6 +23,12 @@ complaint service_is_no_user() {
     "name a user; a service sets its profile with PATCH /v1/me and its own key, and parleyctl manages the rest");
 }
 
+complaint why_no_person(const inbox_state& state) {
+  if (!state.is_open())
+    return ec::unknown_user;
+  return state.account->role == record::role::person ? ec::none : service_is_no_user();
+}
+
 /// The fields of a `put_user` whose change is audited. Many backends repeat one at each login.
 auto access_of(const record::account& x) {
   return std::tuple{x.locked_by_app, x.locked_until, x.confined,
@@ -234,40 +240,40 @@ void app_users::lock(bool yes) {
   }
 }
 
+/// Without `log_out`, devices keep their tokens, as under a lock.
 void app_users::decide(const waiting_request& x, const wire::deactivate_user& body) {
-  set_deactivated(x, true, body.log_out);
+  if (auto wrong = why_no_person(state_); wrong != ec::none)
+    return io_.refuse(x, wrong);
+  auto& account = *state_.account;
+  effect change;
+  if (!std::exchange(account.deactivated, true)) {
+    end_short_tokens(account);
+    change = state_.account_row();
+  }
+  if (body.log_out && !account.devices.empty())
+    change.append(devices_.forget_all());
+  if (!change.empty())
+    change = io_.audited(x, std::move(change));
+  auto reason = body.log_out ? ec::revoked : ec::locked;
+  io_.commit_for(x, std::move(change), [this, x, reason, then = account] {
+    if (state_.is_deactivated())
+      disconnect_(state_.devices_online(), reason);
+    answer(x, then, true);
+  });
 }
 
 void app_users::decide(const waiting_request& x, const wire::reactivate_user&) {
-  set_deactivated(x, false, false);
-}
-
-/// Without `logs_out`, devices keep their tokens, as under a lock.
-void app_users::set_deactivated(const waiting_request& x, bool yes, bool logs_out) {
-  if (!state_.is_open())
-    return io_.refuse(x, ec::unknown_user);
-  auto& account = *state_.account;
-  if (account.role != record::role::person)
-    return io_.refuse(x, service_is_no_user());
-  if (auto wrong = account.deactivated && !yes ? why_no_new_user(state_) : ec::none;
-      wrong != ec::none)
+  if (auto wrong = why_no_person(state_); wrong != ec::none)
     return io_.refuse(x, wrong);
-  auto is_change = std::exchange(account.deactivated, yes) != yes;
+  auto& account = *state_.account;
   effect change;
-  if (is_change && yes)
-    end_short_tokens(account);
-  if (is_change)
-    change = state_.account_row();
-  if (logs_out && !account.devices.empty())
-    for (auto& row : devices_.forget_all().rows)
-      change.put(row.key, std::move(row.value));
-  if (!change.empty())
-    change = io_.audited(x, std::move(change));
-  io_.commit_for(x, std::move(change), [this, x, logs_out, then = account] {
-    if (state_.is_deactivated())
-      disconnect_(state_.devices_online(), logs_out ? ec::revoked : ec::locked);
-    answer(x, then, true);
-  });
+  if (account.deactivated) {
+    if (auto wrong = why_no_new_user(state_); wrong != ec::none)
+      return io_.refuse(x, wrong);
+    account.deactivated = false;
+    change = io_.audited(x, state_.account_row());
+  }
+  io_.commit_for(x, std::move(change), [this, x, then = account] { answer(x, then, true); });
 }
 
 } // namespace parley::core

@@ -31,7 +31,6 @@ public:
   void decide(const waiting_request& x, const wire::reactivate_user& body);
 
 private:
-  void set_deactivated(const waiting_request& x, bool yes, bool logs_out);
   void answer(const waiting_request& x, const record::account& then, bool existed);
   bool has_profile(std::string_view name) const;
   void put(const waiting_request& x, const wire::put_user& body);
