@@ -139,6 +139,7 @@ struct WatchNews {
   members @6 :Data $sparse;
   viewers @7 :Data $sparse;
   recheck @8 :List(Id) $sparse;
+  people @9 :Data $sparse;
 }
 
 struct Subscribe {

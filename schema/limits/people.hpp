@@ -50,6 +50,10 @@ inline constexpr auto profile_changes_per_inbox = 5ms;
 /// next ask for them.
 inline constexpr size_t profile_changes = 16'384;
 
+/// An inbox tries this often to push a changed profile whose shard is down, or whose device has a
+/// full window.
+inline constexpr auto profile_retry_every = 5s;
+
 /// Changed profiles in one push. So many of the largest size fit into `page_bytes`.
 inline constexpr size_t profiles_per_push = 64;
 

@@ -441,6 +441,7 @@ void inbox::on(const tick& x) {
   }
   contacts_.tick();
   presence_.tick();
+  retry_outdated_profiles(state_, io_);
   for (auto session : delivery_.resend_late())
     drop(session, ec::unresponsive);
 }
@@ -452,7 +453,9 @@ std::chrono::microseconds inbox::next_deadline() const {
   return earliest(of_jobs, store_.deadline(), probe_.deadline(), list_.deadline(),
                   heads_.deadline(), cursors_.deadline(), receipts_.deadline(),
                   presence_.deadline(), delivery_.deadline(), rests_.deadline(), pushes_.deadline(),
-                  state_.devices.empty() ? passivation_at() : contacts_.deadline());
+                  state_.devices.empty()
+                    ? passivation_at()
+                    : std::min(contacts_.deadline(), state_.profiles_retry_at));
 }
 
 bool inbox::idle(moment now) const {

@@ -262,8 +262,6 @@ void inbox::on(const pulse& x) {
   else if (sessions_.is_note_due())
     cursors_.write(); // The user is there and does nothing.
   tell_of_rights(state_);
-  if (auto device = state_.device_of(x.from->session))
-    push_outdated_profiles(state_, io_, *device);
 }
 
 void inbox::on(const changed_profiles& x) {

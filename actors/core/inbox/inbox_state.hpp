@@ -27,6 +27,7 @@ struct inbox_state : writer_state {
   bool has_logged_in = false;    ///< For requests only, in this step.
   bool has_new_profile = false;  ///< It was written in this step, and is not announced yet.
   size_t profile_hash = 0;       ///< Of the profile that was last loaded or written; 0 without one.
+  std::chrono::microseconds profiles_retry_at = never; ///< A device has outdated profiles.
   std::vector<online_device> devices;
   conversation_list list;
   list_places places; ///< How many conversations there may be.

@@ -291,10 +291,21 @@ struct outbox_delivered {
   uint64_t version = 0;
 };
 
+/// Tells an inbox or a watched room which profile_change its shard has collected. The users are
+/// sorted by profile_digest().
+struct changed_profiles {
+  std::shared_ptr<const std::vector<user_id>> users;
+};
+
+/// Returns the part of a user's id that a connection remembers.
+inline uint32_t profile_digest(user_id x) noexcept {
+  return static_cast<uint32_t>(x.low);
+}
+
 using room_event =
   one_of<std::variant<requests, subscribe, unsubscribe, receipt, user_checked, file_checked, tick,
                       dispatch, command, wipe_order, place_order, job_news, ask_rest, resting_rooms,
-                      outbox_delivered, watch_lease>>;
+                      outbox_delivered, watch_lease, changed_profiles>>;
 extern template struct one_of<room_event::variant>;
 
 struct room_mail {
@@ -530,17 +541,6 @@ struct presence_note {
 struct profile_change {
   user_id user;
 };
-
-/// Tells an inbox which profile_change its shard has collected. The users are sorted by
-/// profile_digest().
-struct changed_profiles {
-  std::shared_ptr<const std::vector<user_id>> users;
-};
-
-/// Returns the part of a user's id that a connection remembers.
-inline uint32_t profile_digest(user_id x) noexcept {
-  return static_cast<uint32_t>(x.low);
-}
 
 /// Answers a hash_job.
 struct hashed {

@@ -26,7 +26,7 @@ struct watch_lease {
 
 /// A room sends this once to each node, which hands it to all sessions that watch the room.
 struct watch_news {
-  conversation_id conversation;
+  conversation_id conversation{};
 
   /// Changes with the room's rules, and with each life of the room. A watch that was accepted under
   /// another version must be checked again.
@@ -40,6 +40,7 @@ struct watch_news {
   frame records{}; ///< A wire::watched, for non-members.
   frame members{}; ///< A wire::member_changes, for users with the permission `see_members`.
   frame viewers{}; ///< A wire::viewers.
+  frame people{};  ///< A wire::profiles with senders who have changed, for non-members.
 
   std::vector<user_id> recheck{}; ///< The watches of these users must be checked again. Sorted.
 };

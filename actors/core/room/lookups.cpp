@@ -18,9 +18,10 @@ void lookups::load_elsewhere(std::vector<query> queries, continuation then, bool
   room_.out->loads.back().group = map_group; // No replica takes it for a read of its own rows.
 }
 
-void lookups::look_elsewhere(std::vector<query> queries, continuation then) {
+void lookups::look_elsewhere(std::vector<query> queries, continuation then, bool latest) {
   ask(std::move(queries), {.then = std::move(then), .from{}, .may_fail = true});
   room_.out->loads.back().partial = true;
+  room_.out->loads.back().latest = latest;
   room_.out->loads.back().group = map_group;
 }
 

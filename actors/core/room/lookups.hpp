@@ -25,9 +25,9 @@ public:
   /// room goes on.
   void load_elsewhere(std::vector<query> queries, continuation then, bool latest = true);
 
-  /// As `look_up`, for rows of other shards, perhaps as they were a moment ago. Those of a shard
-  /// that does not answer are left out. If the read fails, `then` gets the code.
-  void look_elsewhere(std::vector<query> queries, continuation then);
+  /// As `look_up`, for rows of other shards, which may be a moment old unless `latest` is set.
+  /// Those of a shard that does not answer are left out. If the read fails, `then` gets the code.
+  void look_elsewhere(std::vector<query> queries, continuation then, bool latest = false);
 
   bool may_fail(const rows& x) const noexcept {
     auto at = waiting_.find(x.token);

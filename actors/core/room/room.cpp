@@ -421,6 +421,11 @@ void room::on(const watch_lease& x) {
   rare().watchers.renew(x);
 }
 
+void room::on(const changed_profiles& x) {
+  if (rare_ && !failed())
+    rare_->watchers.take(x);
+}
+
 void room::on(const outbox_delivered& x) {
   responses_.on(x, *state_.out);
 }

@@ -224,6 +224,7 @@ private:
   void on(const place_order& x);
   void on(const job_news& x);
   void on(const watch_lease& x);
+  void on(const changed_profiles& x);
   void enqueue(waiting_request&& x);
   void follow_end_order();
   void run_deletion();

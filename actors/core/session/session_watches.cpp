@@ -161,11 +161,11 @@ void session_watches::take(const watch_news_ptr& news) {
       && (news->version != x->version || std::ranges::binary_search(news->recheck, who_->user)))
     ask_again(*x);
   auto waits = x->request != 0 || x->is_doubted || is_slow();
-  auto streams = x->mode != watch_mode::member && news->upto > x->last;
+  auto streams = x->mode != watch_mode::member && (news->upto > x->last || !news->people.empty());
   if (streams && !waits && x->held.empty()) {
-    write_records(*x, *news);
+    write_news(*x, *news);
   } else if (streams) {
-    if (!x->held.empty() && x->held.back()->records.empty())
+    if (!x->held.empty() && x->held.back()->records.empty() && x->held.back()->people.empty())
       x->held.pop_back();
     if (x->held.size() == limits::watch_batches_held)
       x->held.erase(x->held.begin());
@@ -183,8 +183,14 @@ void session_watches::write_held(watch& x) {
   if (x.held.empty() || x.request != 0 || x.is_doubted || is_slow())
     return;
   for (auto& news : std::exchange(x.held, {}))
-    if (news->upto > x.last)
-      write_records(x, *news);
+    write_news(x, *news);
+}
+
+void session_watches::write_news(watch& x, const watch_news& news) {
+  if (news.upto > x.last)
+    write_records(x, news);
+  if (!news.people.empty())
+    host_.write(news.people.bytes());
 }
 
 /// All sessions write the same bytes, unless the batch began before the watch, or edits a message

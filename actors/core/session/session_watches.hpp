@@ -65,6 +65,7 @@ private:
   void ask_again(watch& x);
   void accept(watch& x, wire::watching answer, bool is_renewal);
   void write_held(watch& x);
+  void write_news(watch& x, const watch_news& news);
   void write_records(watch& x, const watch_news& news);
   void write(wire::server_body body);
 

@@ -123,6 +123,10 @@ public:
       } else if (auto resting = std::get_if<resting_rooms>(&mail.what)) {
         take(std::move(*resting));
         continue;
+      } else if (auto lease = std::get_if<watch_lease>(&mail.what)) {
+        give(mail.to, *lease);
+        rooms_.find(mail.to)->watched = true;
+        continue;
       }
       give(mail.to, std::move(mail.what));
     }
@@ -342,7 +346,7 @@ public:
     if (now.steady >= drop_at_)
       drop_what_waited();
     if (now.steady >= profiles_.next_deadline())
-      tell_inboxes(profiles_.take());
+      announce(profiles_.take());
     if (now.steady >= next_sweep()) {
       actions out;
       sweep_.tick(now, out);
@@ -556,6 +560,18 @@ private:
     actions out;
     subscriptions_.ask(std::move(x), out);
     host_.carry(std::move(out));
+  }
+
+  void announce(const changed_profiles& x) {
+    tell_inboxes(x);
+    std::vector<conversation_id> watched;
+    rooms_.for_each([&watched](conversation_id id, const auto& room) {
+      if (room.watched)
+        watched.push_back(id);
+    });
+    std::sort(watched.begin(), watched.end()); // So that a simulation can be repeated.
+    for (auto id : watched)
+      give(id, x);
   }
 
   void wake_if_asleep(conversation_id id) {

@@ -44,6 +44,25 @@ class ThreeNodes(Channels, ClusterApp):
             self.assertEqual(watch.pushes("watch_gap"), [])
         wait_for(lambda: self.does(self.key, f"GET rooms/{self.room}").get("viewers") == 6)
 
+    def test_watchers_get_the_rename_and_the_deletion_of_a_sender(self):
+        def pushed(stream, wanted):
+            stream.frame(lambda x: "id" not in x and wanted(x.get("people", {})))
+
+        for node in self.nodes:  # Pushes of profiles come with the disk format 14.
+            wait_for(lambda x=node: "settings" in x.insist("GET", "/v1/limits").json["features"])
+        watches = [self.watch_at(node, x) for node in self.nodes
+                   for x in (self.user().token, self.viewer(self.room))]
+        self.write(0, "hello")
+        for watch in watches:
+            sender = watch.until("hello")[-1]["sender_id"]
+        self.does(self.key, f"PUT users/{self.ada.id}", {"display_name": "Ada L."})
+        for watch in watches:
+            pushed(watch.stream,
+                   lambda x: [y["display_name"] for y in x.get("people", [])] == ["Ada L."])
+        self.does(self.key, f"DELETE users/{self.ada.id}")
+        for watch in watches:
+            pushed(watch.stream, lambda x: x.get("closed") == [sender])
+
     def test_watches_resume_after_the_leader_is_killed_and_a_ban_still_applies(self):
         eve, mal, secret = self.user(), self.user(), random_word()
         leader = self.leader_of(self.room)

@@ -2,8 +2,8 @@
 
 #include "actors/core/base/fifo.hpp"
 #include "actors/core/inbox/delivery/device_window.hpp"
-#include "actors/core/inbox/people/sent_profiles.hpp"
 #include "actors/core/mail/actions.hpp"
+#include "actors/core/mail/sent_profiles.hpp"
 
 #include <algorithm>
 #include <string>

@@ -34,6 +34,11 @@ void push_found(inbox_state& state, const origin& to, const rows& found, bool wi
     state.out->answer(to.session, 0, wire::encode_answer(0, std::move(page)));
 }
 
+void retry_later(inbox_state& state) {
+  if (state.profiles_retry_at == never)
+    state.profiles_retry_at = state.now.steady + limits::profile_retry_every;
+}
+
 /// Reads the accounts from their leaders, because a replica that lags has the earlier profile.
 void push_changed(inbox_state& state, inbox_io& io, const origin_ptr& to,
                   std::span<const user_id> users) {
@@ -44,6 +49,8 @@ void push_changed(inbox_state& state, inbox_io& io, const origin_ptr& to,
     for (auto user : users)
       if (found.code != ec::none || is_in(found.absent, user))
         device->profiles.mark_outdated(user);
+    if (device->profiles.has_outdated())
+      retry_later(state);
     if (found.code == ec::none)
       push_found(state, *to, found, true);
   };
@@ -75,11 +82,21 @@ void introduce_live_sender(inbox_state& state, inbox_io& io, const frame& live) 
 }
 
 void push_outdated_profiles(inbox_state& state, inbox_io& io, online_device& to) {
-  if (!to.profiles.has_outdated() || !to.window.has_space_for_page())
+  if (!to.profiles.has_outdated())
     return;
+  if (!to.window.has_space_for_page())
+    return retry_later(state);
   auto users = to.profiles.take_outdated();
   for (auto some : parts_of(users, limits::profiles_per_push))
     push_changed(state, io, to.who, some);
+}
+
+void retry_outdated_profiles(inbox_state& state, inbox_io& io) {
+  if (state.now.steady < state.profiles_retry_at)
+    return;
+  state.profiles_retry_at = never;
+  for (auto& to : state.devices)
+    push_outdated_profiles(state, io, to);
 }
 
 void announce_profile_change(inbox_state& state) {

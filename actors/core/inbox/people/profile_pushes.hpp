@@ -19,8 +19,11 @@ void push_profiles(inbox_state& state, inbox_io& io, const origin_ptr& to,
 void introduce_live_sender(inbox_state& state, inbox_io& io, const frame& live);
 
 /// Pushes the profiles that have changed since the device got them. They stay outdated while its
-/// window is full or their shard does not answer, so call this again at its next ack or pulse.
+/// window is full or their shard does not answer, and `profiles_retry_at` is then set.
 void push_outdated_profiles(inbox_state& state, inbox_io& io, online_device& to);
+
+/// Calls push_outdated_profiles() for all devices, if that is due.
+void retry_outdated_profiles(inbox_state& state, inbox_io& io);
 
 /// Tells all shards that this user's profile has changed. The change must be durable.
 void announce_profile_change(inbox_state& state);

@@ -16,8 +16,10 @@ profile_cache::entry cached_profile_of(record::account x) {
   auto words = searchable_words(x.profile.display_name);
   if (!is_derived_name(x.name))
     words += searchable_words(x.name);
-  return {std::move(x.name), std::move(x.profile), x.role == record::role::service,
-          std::move(words)};
+  return {.name = std::move(x.name),
+          .profile = std::move(x.profile),
+          .service = x.role == record::role::service,
+          .words = std::move(words)};
 }
 
 } // namespace
@@ -41,6 +43,14 @@ void profile_cache::read(std::vector<user_id> users, std::function<void()> then)
   std::erase_if(users, [this](user_id x) { return find(x) != nullptr; });
   if (users.empty())
     return then();
+  load(std::move(users), std::move(then), false);
+}
+
+void profile_cache::refresh(std::vector<user_id> users, std::function<void()> then) {
+  load(std::move(users), std::move(then), true);
+}
+
+void profile_cache::load(std::vector<user_id> users, std::function<void()> then, bool latest) {
   std::vector<query> queries;
   queries.reserve(users.size());
   for (auto user : users)
@@ -53,11 +63,12 @@ void profile_cache::read(std::vector<user_id> users, std::function<void()> then)
                        : record::decode_public_account(found.results[i][0].value.bytes());
       auto& x = known_[users[i]] =
         account && account->closed == 0 ? cached_profile_of(*std::move(account)) : entry{};
+      x.is_unreadable = found.code != ec::none || is_in(found.absent, users[i]);
       x.read_at = room_.now.steady;
     }
     then();
   };
-  reads_.look_elsewhere(std::move(queries), std::move(take));
+  reads_.look_elsewhere(std::move(queries), std::move(take), latest);
 }
 
 void profile_cache::add_profile(user_id user, std::vector<wire::user_profile>& to) const {

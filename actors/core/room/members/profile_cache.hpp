@@ -17,7 +17,8 @@ public:
     std::string name{}; ///< Empty if the account is closed, or could not be read.
     record::profile profile{};
     bool service = false;
-    std::string words{}; ///< As searchable_words() returns them.
+    bool is_unreadable = false; ///< Its shard did not answer.
+    std::string words{};        ///< As searchable_words() returns them.
     std::chrono::microseconds read_at{};
   };
 
@@ -29,10 +30,14 @@ public:
   /// Reads the users that are not known, and then calls `then`.
   void read(std::vector<user_id> users, std::function<void()> then);
 
+  /// Reads all these users from their leaders, and then calls `then`.
+  void refresh(std::vector<user_id> users, std::function<void()> then);
+
   /// Adds the user's profile if it is known. It points into the cache.
   void add_profile(user_id user, std::vector<wire::user_profile>& to) const;
 
 private:
+  void load(std::vector<user_id> users, std::function<void()> then, bool latest);
   void forget_old();
 
   room_state& room_;

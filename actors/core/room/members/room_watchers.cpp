@@ -1,8 +1,10 @@
 #include "actors/core/room/members/room_watchers.hpp"
 
+#include "actors/core/base/page.hpp"
 #include "actors/core/room/refusals.hpp"
 #include "actors/core/timeline/member_events.hpp"
 #include "schema/codec.hpp"
+#include "schema/limits/people.hpp"
 #include "schema/limits/requests.hpp"
 #include "schema/limits/watchers.hpp"
 
@@ -49,6 +51,7 @@ void room_watchers::renew(const watch_lease& x) {
   auto is_unknown = !threads_.contains(x.thread);
   extend(x.thread, x.streams);
   threads_[x.thread].viewers = x.viewers;
+  send_outdated_profiles();
   if (!follow_rules() && !is_unknown && room_.now.steady < next_count_at_)
     return;
   next_count_at_ = room_.now.steady + limits::viewer_count_every;
@@ -171,8 +174,10 @@ void room_watchers::send_batches(seq_t upto) {
     for (; end != queue_.end() && end->what.seq <= upto && bytes < limits::page_bytes; ++end) {
       batch.records.push_back(end->what.bytes.bytes());
       bytes += end->what.bytes.size_bytes();
-      if (senders.insert(end->what.sender).second)
+      if (senders.insert(end->what.sender).second) {
         profiles_.add_profile(end->what.sender, batch.people);
+        senders_.add(end->what.sender);
+      }
       if (end->edits != 0 && (news.first_edited == 0 || end->edits < news.first_edited))
         news.first_edited = end->edits;
       news.upto = end->what.seq;
@@ -182,6 +187,33 @@ void room_watchers::send_batches(seq_t upto) {
     queued_bytes_ -= bytes;
     send(std::move(news));
   }
+}
+
+void room_watchers::take(const changed_profiles& x) {
+  senders_.mark_outdated(x);
+  send_outdated_profiles();
+}
+
+void room_watchers::send_outdated_profiles() {
+  auto users = senders_.take_outdated();
+  for (auto part : parts_of(users, limits::profiles_per_push)) {
+    std::vector some(part.begin(), part.end());
+    profiles_.refresh(some, [this, some] { send_profiles(some); });
+  }
+}
+
+/// A profile whose shard did not answer stays outdated, and the next lease tries again.
+void room_watchers::send_profiles(const std::vector<user_id>& users) {
+  wire::profiles page;
+  for (auto user : users)
+    if (auto x = profiles_.find(user); x == nullptr || x->is_unreadable)
+      senders_.mark_outdated(user);
+    else if (x->name.empty())
+      page.closed.push_back(user);
+    else
+      profiles_.add_profile(user, page.people);
+  if (!page.people.empty() || !page.closed.empty())
+    send({.people = wire::encode_answer(0, std::move(page))});
 }
 
 /// The threads of one node are adjacent in the map.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/core/mail/sent_profiles.hpp"
 #include "actors/core/room/members/profile_cache.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
@@ -15,7 +16,7 @@ namespace parley::core {
 ///
 ///   session --watch--> room        decides whether the user may, and answers with its version
 ///   I/O thread --watch_lease--> room        keeps the room awake, and reports a count
-///   room --watch_news--> node --> sessions        records, changes of members, the viewer count
+///   room --watch_news--> node --> sessions        records, members, profiles, the viewer count
 ///
 /// The room ends no watch itself. It changes its version or names users in its news, and their
 /// sessions ask again.
@@ -26,6 +27,9 @@ public:
 
   void decide(const waiting_request& x, const wire::watch& body);
   void renew(const watch_lease& x);
+
+  /// Sends the new profiles of those senders whose old ones were in a batch.
+  void take(const changed_profiles& x);
 
   /// Call these two for what has become durable.
   void publish(const std::vector<stored_message>& records);
@@ -73,12 +77,15 @@ private:
   void drop_queue();
   void read_senders();
   void send_batches(seq_t upto);
+  void send_outdated_profiles();
+  void send_profiles(const std::vector<user_id>& users);
   void send(watch_news news);
 
   room_state& room_;
   room_log& log_;
   profile_cache& profiles_;
   std::map<session_id, lease> threads_; ///< By thread_address().
+  sent_profiles senders_;
   rules rules_;
   uint64_t version_ = 0;
   std::deque<queued_record> queue_;

@@ -102,6 +102,18 @@ BOOST_FIXTURE_TEST_CASE(a_slow_client_gets_one_gap_and_the_newest_records, watch
   BOOST_TEST(last_record == head);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_slow_client_gets_changed_profiles_later, watcher_fixture) {
+  auto changed = *next_batch(0);
+  changed.people = wire::encode_answer(0, wire::profiles{.people{}, .closed = {user_of("ada")}});
+  host.left_unread = far_behind;
+  watches.take(std::make_shared<const watch_news>(changed));
+  watches.take(next_batch(0));
+  BOOST_TEST(host.written.empty());
+  host.left_unread = 0;
+  watches.tick();
+  BOOST_TEST(host.written.ends_with(changed.people.bytes()));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_banned_user_gets_no_record_after_the_ban, watcher_fixture) {
   watches.take(std::make_shared<const watch_news>(watch_news{.conversation = stage,
                                                              .version = version,

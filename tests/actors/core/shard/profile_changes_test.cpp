@@ -1,6 +1,6 @@
 #include "actors/core/shard/profile_changes.hpp"
 
-#include "actors/core/inbox/people/sent_profiles.hpp"
+#include "actors/core/mail/sent_profiles.hpp"
 
 #include <boost/test/unit_test.hpp>
 

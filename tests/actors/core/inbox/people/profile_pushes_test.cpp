@@ -63,6 +63,16 @@ struct with_bob : devices_on_disk {
     step(inbox_event{changed_profiles{std::make_shared<const std::vector<user_id>>(1, bob)}});
   }
 
+  /// Gives the inbox the ticks that it asks for.
+  void pass(std::chrono::microseconds time) {
+    for (auto end = now.steady + time; inbox->next_deadline() <= end;) {
+      auto pause = std::max(inbox->next_deadline(), now.steady) - now.steady;
+      now.steady += pause;
+      now.wall += pause.count();
+      step(inbox_event{tick{}});
+    }
+  }
+
   /// Fills the phone's window with messages, and returns the ack that empties it.
   wire::ack fill_window() {
     auto chat = direct_conversation(ada, bob);
@@ -89,7 +99,6 @@ BOOST_FIXTURE_TEST_CASE(a_device_that_does_not_read_gets_only_the_newest_profile
   auto ack = fill_window();
   for (auto name : {"Bobby", "Robert"})
     rename_bob(name);
-  step(inbox_event{pulse{caller}});
   BOOST_TEST(pushed.empty());
   say(from, phone, ack);
   BOOST_TEST((pushed == names{"Robert"}));
@@ -98,11 +107,10 @@ BOOST_FIXTURE_TEST_CASE(a_device_that_does_not_read_gets_only_the_newest_profile
 BOOST_FIXTURE_TEST_CASE(a_change_is_pushed_once_its_shard_answers_again, with_bob) {
   down = mask_of(shard_of(bob));
   rename_bob("Bobby");
-  step(inbox_event{pulse{caller}});
+  pass(std::chrono::seconds{30});
   BOOST_TEST(pushed.empty());
   down = 0;
-  for (int i = 0; i < 2; ++i)
-    step(inbox_event{pulse{caller}});
+  pass(std::chrono::seconds{30});
   BOOST_TEST((pushed == names{"Bobby"}));
 }
 

@@ -10,8 +10,8 @@
 
 namespace parley::core {
 
-/// The users whose profiles a connection has got. It keeps 32 bits of each id, so it may rarely
-/// mistake one user for another. The client then asks for that profile.
+/// The users whose profiles a connection has got, or the watchers of a room. It keeps 32 bits of
+/// each id, so it may rarely mistake one user for another. The client then asks for that profile.
 class sent_profiles {
 public:
   /// Returns true if the user is new.
