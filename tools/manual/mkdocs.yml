@@ -126,6 +126,7 @@ nav:
       - docs/reference/limits.md
       - Options: docs/reference/options.md
       - docs/reference/metrics.md
+      - docs/reference/alerts.md
       - docs/reference/log-events.md
       - docs/reference/personal-data.md
       - docs/reference/backups.md

@@ -4,15 +4,22 @@ import { manualPath, rules } from "../src/figures/rules.js";
 
 /** The paths are relative to web/. */
 export const alertsPath = "../docs/monitoring/alerts.yml";
-export const manualPage = "../docs/operate/monitoring.md";
+export const referencePath = "../docs/reference/alerts.md";
 
-/** Replaces the table of alerts in the text of that page. */
-export const withAlertsTable = (text: string): string => text.replace(/^\| alert \|.*\n(\|.*\n)+/m, () => [
+export const referencePage = (): string => [
+  "# Alerts",
+  "",
+  "<!-- Generated from web/dashboard/src/figures/rules.ts by `npm run generate` in web/. Do not edit. -->",
+  "",
+  "The dashboard and Prometheus show this advice. [alerts.yml](../monitoring/alerts.yml) has the conditions, and "
+    + "[Monitoring](../operate/monitoring.md#alerts) has the setup.",
+  "",
   "| alert | what to do |",
   "|---|---|",
-  ...Object.entries(rules).map(([name, { advice, page }]) => `| \`${name}\` | ${advice} [More](${page}) |`),
+  ...Object.entries(rules).map(([name, { advice, page }]) =>
+    `| \`${name}\` | ${advice} [More](${manualPath(page).replace("docs/", "../")}) |`),
   "",
-].join("\n"));
+].join("\n");
 
 export const alertsFile = (): string => [
   "# For Prometheus: rule_files: [alerts.yml]. The description of each alert says what to do.",

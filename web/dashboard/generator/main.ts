@@ -1,8 +1,8 @@
 // `npm run generate` in web/ runs this, after a change of the alerts.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 
-import { alertsFile, alertsPath, manualPage, withAlertsTable } from "./alerts_file.js";
+import { alertsFile, alertsPath, referencePage, referencePath } from "./alerts_file.js";
 
 writeFileSync(alertsPath, alertsFile());
-writeFileSync(manualPage, withAlertsTable(readFileSync(manualPage, "utf8")));
+writeFileSync(referencePath, referencePage());

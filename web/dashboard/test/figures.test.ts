@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { alertsFile, alertsPath, manualPage, withAlertsTable } from "../generator/alerts_file.js";
+import { alertsFile, alertsPath, referencePage, referencePath } from "../generator/alerts_file.js";
 import type { Facts } from "../src/answers.js";
 import { alertsOf } from "../src/figures/alerts.js";
 import { rules } from "../src/figures/rules.js";
@@ -59,8 +59,8 @@ test("the page knows each alert of Prometheus", () => {
   const text = readFileSync(alertsPath, "utf8");
   assert.deepEqual(Object.keys(rules), text.match(/(?<=- alert: )\w+/g));
   assert.equal(text, alertsFile(), `${alertsPath} is out of date: run \`npm run generate\` in web/`);
-  const manual = readFileSync(manualPage, "utf8");
-  assert.equal(manual, withAlertsTable(manual), `${manualPage} is out of date: run \`npm run generate\` in web/`);
+  const page = readFileSync(referencePath, "utf8");
+  assert.equal(page, referencePage(), `${referencePath} is out of date: run \`npm run generate\` in web/`);
 });
 
 test("a backup is old after two periods of the schedule, and if its time is in the future", () => {

@@ -1,5 +1,5 @@
 // The alerts of the dashboard and of Prometheus. After a change, `npm run generate` in web/ writes
-// docs/monitoring/alerts.yml and the table in docs/operate/monitoring.md anew.
+// docs/monitoring/alerts.yml and docs/reference/alerts.md anew.
 
 import { duration, secondUs } from "../format.js";
 import {
