@@ -96,9 +96,11 @@ suite("the package", () => node.close().then(() => rmSync(cwd, { recursive: true
     }
   });
 
-  it("runs examples/assistant, which is the one in the manual", async () => {
+  it("runs examples/assistant, which the manual quotes", async () => {
     const source = readFileSync("examples/assistant/assistant.mjs", "utf8");
-    assert.ok(readFileSync("../docs/build/assistants.md", "utf8").includes(source));
+    const [, quote] = /```js\n([^]*?)```/.exec(readFileSync("../docs/build/assistants.md", "utf8"))!;
+    for (const part of quote!.split("\n\n"))
+      assert.ok(source.includes(part), part);
     const assistant = await User.create(node, "assistant", password);
     writeFileSync(join(cwd, "assistant.mjs"), source);
     const env = { ...process.env, PASSWORD: password };

@@ -27,13 +27,13 @@ const vector: Signed = {
 
 const receivers = [{
   file: "examples/webhooks/receiver.py",
-  fence: "python",
+  isPrinted: true,
   interpreter: "python3",
   stopClock: ["-c",
     `import runpy, sys, time; time.time = lambda: ${now}; del sys.argv[0]; runpy.run_path(sys.argv[0])`],
 }, {
   file: "examples/webhooks/receiver.mjs",
-  fence: "js",
+  isPrinted: false,
   interpreter: process.execPath,
   stopClock: ["--import", `data:text/javascript,Date.now = () => ${now * 1000}`],
 }];
@@ -42,7 +42,7 @@ const event = (id: string): Event => ({ id, type: "message.created", time: now *
 const parse = (lines: string[]) => lines.map(line => JSON.parse(line) as Event);
 
 suite("webhook receivers", () => undefined, () => {
-  for (const { file, fence, interpreter, stopClock } of receivers) {
+  for (const { file, isPrinted, interpreter, stopClock } of receivers) {
     const start = async (key = secret) => {
       const port = await takePort();
       const lines = await startReceiver([interpreter, ...stopClock, file, `${port}`], port, key);
@@ -50,10 +50,11 @@ suite("webhook receivers", () => undefined, () => {
       return { port, lines, status };
     };
 
-    it(`${file} has at most 15 lines, and is the one in the manual`, () => {
+    it(`${file} has at most 15 lines, and the manual prints it or links to it`, () => {
       const text = readFileSync(file, "utf8");
       assert.ok(text.trimEnd().split("\n").length <= 15);
-      assert.ok(readFileSync("../docs/build/webhooks.md", "utf8").includes("```" + fence + "\n" + text + "```"));
+      const expected = isPrinted ? "\n" + text + "```" : `(../../web/${file})`;
+      assert.ok(readFileSync("../docs/build/webhooks.md", "utf8").includes(expected));
     });
 
     it(`${file} accepts the published vector, either of two signatures, and five minutes of skew`, async () => {
