@@ -532,14 +532,20 @@ private:
       std::visit([this](auto& y) { this->drop(y); }, x);
     else if constexpr (std::is_same_v<Mail, room_mail> || std::is_same_v<Mail, inbox_mail>)
       if (auto asked = std::get_if<requests>(&x.what))
-        refuse(*asked, ec::retry);
+        refuse(*asked, ec::retry, route_.leader() ? "" : why_no_leader());
   }
 
-  void refuse(const requests& what, ec code) {
+  std::string why_no_leader() const {
+    return "shard " + std::to_string(id_.value)
+           + " has no leader: a majority of its replicas may be down or unreachable; repeat the"
+             " same request later";
+  }
+
+  void refuse(const requests& what, ec code, std::string_view text = {}) {
     actions out;
     for (auto& x : what.items)
       out.answer(what.from->session, x.number,
-                 wire::encode_answer(x.number, wire::make_error(code)));
+                 wire::encode_answer(x.number, wire::make_error(code, text)));
     host_.carry(std::move(out));
   }
 

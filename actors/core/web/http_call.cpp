@@ -356,7 +356,7 @@ void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::
   auto code = why.code == ec::not_member ? ec::unknown_conversation : why.code;
   refusal_ = code;
   std::string_view text = code == why.code ? why.text : text_of(code);
-  if (code == ec::retry && way().takes_idempotency_key())
+  if (code == ec::retry && text == text_of(code) && way().takes_idempotency_key())
     text = "outcome unknown: retry with the same Idempotency-Key";
   nlohmann::ordered_json body{{"type", "urn:parley:error:" + std::string{name_of(code)}},
                               {"title", names_.as_written(text)},

@@ -192,6 +192,7 @@ BOOST_AUTO_TEST_CASE(mail_waits_for_a_leader_but_not_for_ever) {
   BOOST_TEST((shard.next_deadline() <= host.time.steady));
   shard.step(tick{});
   BOOST_TEST((refusal() == ec::retry));
+  BOOST_TEST(host.out.parcels.back().frames.front().bytes.bytes().contains("has no leader"));
   BOOST_TEST(host.resyncs == 1u);
 }
 
