@@ -7,28 +7,10 @@ import unittest
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../tools/bench"))
 
-import curves  # noqa: E402
 import side_by_side  # noqa: E402
 from peer_runs import Kept  # noqa: E402
 from peer_servers import ALL  # noqa: E402
-from sheets import Sheet, cell, in_words, slope, steepest  # noqa: E402
-
-
-class Slopes(unittest.TestCase):
-    def test_linear_growth_has_slope_one(self):
-        self.assertAlmostEqual(slope([(x, 7 * x) for x in (10, 100, 5000)]), 1)
-
-    def test_what_does_not_grow_has_slope_zero(self):
-        self.assertAlmostEqual(slope([(1, 3), (10, 3), (100, 3)]), 0)
-
-    def test_quadratic_growth_has_slope_two(self):
-        self.assertAlmostEqual(slope([(x, x * x) for x in (2, 4, 8)]), 2)
-
-    def test_one_point_has_none(self):
-        self.assertIsNone(slope([(5, 5), (5, 6)]))
-
-    def test_the_steepest_piece_is_not_hidden_by_what_is_flat(self):
-        self.assertAlmostEqual(steepest([(1, 5), (10, 5), (20, 20)]), 2)
+from sheets import Sheet, cell, in_words  # noqa: E402
 
 
 class Cells(unittest.TestCase):
@@ -86,9 +68,6 @@ class Reports(unittest.TestCase):
             return [{"key": {"run": i}, "rate": x} for i, x in enumerate(rates)]
         self.assertEqual(side_by_side.against(runs(10, 60, 40), runs(20, 30), "rate"),
                          "1.2 [0.5..2]")
-
-    def test_know_the_limit_of_a_text(self):
-        self.assertEqual(curves.text_limit(), 16384)
 
 
 if __name__ == "__main__":

@@ -1,13 +1,11 @@
-"""Tables in Markdown and HTML, plots as SVG, slopes: what reports are made of."""
+"""Tables in Markdown and HTML, and plots as SVG: what reports are made of."""
 import html
 import io
-import math
 import statistics
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Any
 
 Row = dict[str, Any]  # A run of the generator, as it came in JSON.
-Point = tuple[float, float | None]
 Bar = tuple[str, float | None, float, float]  # Name, median, least and most.
 
 
@@ -41,25 +39,6 @@ def cell(rows: Iterable[Row], path: str, factor: float = 1.0) -> str:
     if len(found) == 1:
         return in_words(found[0])
     return f"{in_words(statistics.median(found))} [{in_words(min(found))}..{in_words(max(found))}]"
-
-
-def slope(points: Iterable[Point]) -> float | None:
-    """Of the straight line through (x, y) on logarithmic scales, by least squares:
-    1 is linear growth. None for fewer than two different x."""
-    logs = [(math.log(x), math.log(y)) for x, y in points if x > 0 and y and y > 0]
-    if len({x for x, _ in logs}) < 2:
-        return None
-    mean_x = statistics.fmean(x for x, _ in logs)
-    mean_y = statistics.fmean(y for _, y in logs)
-    spread = sum((x - mean_x) ** 2 for x, _ in logs)
-    return sum((x - mean_x) * (y - mean_y) for x, y in logs) / spread
-
-
-def steepest(points: Sequence[Point]) -> float | None:
-    """The largest slope between neighbours; it hides nothing behind what is cheap at
-    first, and shows noise as it is."""
-    found = [slope(pair) for pair in zip(points, points[1:])]
-    return max((x for x in found if x is not None), default=None)
 
 
 class Sheet:
@@ -142,24 +121,4 @@ def bars(title: str, unit: str, rows: list[Bar]) -> str:
     axes.set_xlim(left=min(low) / 3)
     axes.set_xlabel(unit)
     axes.set_title(title)
-    return svg_of(drawing)
-
-
-def curve(title: str, x_unit: str, y_unit: str, series: dict[str, list[Point]]) -> str:
-    """Of {name: [(x, y)]}, both scales logarithmic, with the fitted slopes."""
-    drawing, axes = figure(7, 4)
-    for name, points in series.items():
-        points = sorted((x, y) for x, y in points if y)
-        if not points:
-            continue
-        fitted = slope(points)
-        words = "" if fitted is None else f" (slope {fitted:.2f})"
-        axes.plot(*zip(*points), "o-", label=name + words)
-    axes.set_xscale("log")
-    axes.set_yscale("log")
-    axes.set_xlabel(x_unit)
-    axes.set_ylabel(y_unit)
-    axes.set_title(title)
-    axes.legend()
-    axes.grid(True, which="both", alpha=0.3)
     return svg_of(drawing)
