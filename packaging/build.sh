@@ -26,7 +26,8 @@ sed -i "1s/)/+$when~deb$(cut -d . -f 1 /etc/debian_version))/" "$out/source/debi
 
 jobs=$(tools/jobs.sh)
 export DEB_BUILD_OPTIONS="nocheck ${DEB_BUILD_OPTIONS-}"
-(cd "$out/source" &&
+# Another compiler on the PATH would link libraries that the packages cannot depend on.
+(cd "$out/source" && PATH=/usr/sbin:/usr/bin:/sbin:/bin \
   dpkg-buildpackage --host-arch "$arch" --jobs="$jobs" --build=binary --no-sign --no-pre-clean)
 lintian --allow-root --fail-on error "$out"/parleyd_*.deb "$out"/*-clients_*.deb "$out"/lib*.deb
 packaging/tarball.sh "$out"
