@@ -157,13 +157,17 @@ def found(nodes: list[Node], *options: str) -> None:
         x.start("--node", str(x.number), "--nodes", addresses, "--cluster-key", key, *options)
 
 
-def swarm(nodes: list[Node], *options: str) -> tuple[subprocess.Popen[bytes], str]:
-    """A swarm at all nodes, and the file of what its clients saw. It ends with this program."""
-    directory = nodes[0].directory
+def swarm(nodes: list[Node], *options: str, directory: str = "",
+          scheme: str = "") -> tuple[subprocess.Popen[bytes], str]:
+    """A swarm at all nodes, and the file of what its clients saw. It ends with this program.
+
+    Swarms that run side by side need a `directory` each. `scheme` may be ws:// or wss://.
+    """
+    directory = directory or nodes[0].directory
     result = os.path.join(directory, "result")
     with open(os.path.join(directory, "swarm"), "wb") as log:
         process = subprocess.Popen(
-            [built("parley-swarm"), "--connect", ",".join(x.clients for x in nodes),
+            [built("parley-swarm"), "--connect", scheme + ",".join(x.clients for x in nodes),
              "--service-token", os.path.join(nodes[0].data, "service.token"), "--json", result,
              *options],
             stdout=log, stderr=log)
