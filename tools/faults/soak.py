@@ -46,7 +46,7 @@ PACKAGES = ["faketime", "iproute2", "libtcmalloc-minimal4", "nftables", "nginx-l
 FOREVER = 10**7  # Seconds. A signal ends the load.
 WATCHERS = ("--scenario", "watchers", "--users", 54, "--room-size", 4, "--rate", 3)
 MIXED = ("--scenario", "mixed", "--users", 20, "--room-size", 6, "--rate", 10)
-BURST = ("--users", 400, "--open-loop", "--rate", 15000, "--seconds", 2, "--size", 32)
+BURST = ("--users", 200, "--open-loop", "--rate", 15000, "--seconds", 2, "--size", 32)
 COLUMNS = ("stretch", "fault", "node", "pairs' messages in it", "probes s", "overloaded",
            "webhook events", "pushes", *(f"{x} MiB" for x in KINDS))
 
@@ -130,10 +130,11 @@ class Soak:
         acknowledged, probed = self.hold_fault(fault, node, others)
         self.cluster.wait_until_whole()
         self.probes.wait_for_events()
-        self.probes.delete_abandoned_conversations(self.retention)
         self.finish(mixed, self.seconds)
         self.pairs.check()
         self.watchers.check()
+        self.probes.delete_abandoned_conversations(self.retention)
+        self.cluster.check_running()
         self.report_row(number, fault, node.number, acknowledged, f"{probed:.1f}", overloaded,
                         self.cluster.receiver.events, self.cluster.provider.count(),
                         *map(self.growth.latest, KINDS))

@@ -18,6 +18,7 @@ from webhooks import Judge, add_webhook
 PATIENCE = 120  # Seconds. The test may share its cores with compilers.
 CACHE_MIB = 8  # Small, so that the block cache is full long before memory is judged.
 FILE_GRACE = 120  # Seconds.
+MAX_QUEUE_DELAY_MS = 250  # A quarter of the default, so that a small burst is an overload.
 
 T = TypeVar("T")
 
@@ -83,7 +84,7 @@ class Cluster:
               "--node-ca", self.certificate, "--node-cert", self.certificate,
               "--node-cert-key", key, "--push-ca", self.certificate, "--search",
               "--keep-for", f"{retention}s", "--file-grace", str(FILE_GRACE),
-              "--cache", str(CACHE_MIB))
+              "--cache", str(CACHE_MIB), "--max-queue-delay", str(MAX_QUEUE_DELAY_MS))
         self.wait_until_whole()
         eventually(self.nodes[0].sees_three_voters_everywhere, "three voters in all groups")
         add_webhook(self.nodes[0], self.receiver.port)

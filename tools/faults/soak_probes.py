@@ -93,6 +93,6 @@ class Probes:
 
         Retention would empty them too, but its sweep takes an hour for idle conversations.
         """
-        for conversation in self.cluster.receiver.pop_idle(retention):
-            if conversation not in self.heads:
-                self.ask("DELETE", f"conversations/{conversation}", None, self.key)
+        idle = [x for x in self.cluster.receiver.pop_idle(retention) if x not in self.heads]
+        with ThreadPoolExecutor(AT_ONCE) as pool:
+            list(pool.map(lambda x: self.ask("DELETE", f"conversations/{x}", None, self.key), idle))

@@ -9,9 +9,10 @@ import sys
 from typing import Any
 
 from nodes import swarm
-from soak_cluster import PATIENCE, Cluster, eventually
+from soak_cluster import Cluster, eventually
 
-PROGRESS = re.compile(r"^\d+ s load .* (\d+) acked/s .* (\d+) errors +(\d+) faults$", re.MULTILINE)
+PROGRESS = re.compile(r"^\d+ s load .* (\d+) acked/s .* (\d+) faults$", re.MULTILINE)
+DRAIN_SECONDS = 300  # A busy machine needs minutes for the backlog of a burst.
 
 
 class Swarm:
@@ -24,8 +25,8 @@ class Swarm:
         self.log = directory / "swarm"
         self.process, self.result = swarm(
             cluster.nodes, "--tls-ca", cluster.certificate, "--in-json", "--tag", name,
-            "--drain-seconds", str(PATIENCE), *map(str, options), directory=str(directory),
-            scheme="wss://")
+            "--drain-seconds", str(DRAIN_SECONDS), *map(str, options),
+            directory=str(directory), scheme="wss://")
         cleanup.callback(self.process.wait)
         cleanup.callback(self.process.kill)
         eventually(lambda: self.process.poll() is not None or self.acknowledged(),
@@ -39,7 +40,7 @@ class Swarm:
         """Finds duplicated, reordered and forged messages. Losses show only in `finish`."""
         if self.process.poll() is not None:
             sys.exit(f"the swarm {self.name} has ended early; see {self.log}")
-        if any(int(x[2]) for x in PROGRESS.findall(self.log.read_text())):
+        if any(int(x[1]) for x in PROGRESS.findall(self.log.read_text())):
             self.end_load()
             self.finish()
 
@@ -49,7 +50,7 @@ class Swarm:
     def finish(self, load_seconds: float = 0) -> dict[str, Any]:
         """Waits for the checker, and returns its result. Exits if a guarantee was violated."""
         try:
-            status = self.process.wait(load_seconds + 4 * PATIENCE)
+            status = self.process.wait(load_seconds + 3 * DRAIN_SECONDS)
         except subprocess.TimeoutExpired:
             sys.exit(f"the swarm {self.name} does not end; see {self.log}")
         if status != 0:
