@@ -12,7 +12,7 @@ minutes longer than a stretch lasts.
 The run fails if
 - a swarm's checker finds a violation, or a swarm does not drain;
 - the pairs or any of 128 probing chats get no acknowledgement while a fault is in place;
-- the probes' messages do not reach the webhook and the push provider;
+- the probes' messages do not reach the push provider and the webhook, or that gets events.lost;
 - a node exits by itself, or does not lead groups again after a fault;
 - memory or disk use does not level off. That is judged only in runs of 45 minutes or more.
 
@@ -133,6 +133,7 @@ class Soak:
         self.finish(mixed, self.seconds)
         self.pairs.check()
         self.watchers.check()
+        self.cluster.receiver.check()
         self.probes.delete_abandoned_conversations(self.retention)
         self.cluster.check_running()
         self.report_row(number, fault, node.number, acknowledged, f"{probed:.1f}", overloaded,
@@ -147,6 +148,7 @@ class Soak:
             self.report(f"- {swarm.name}: {x['acked']:,} messages and {x['delivered']:,} "
                         f"deliveries; none lost, missing, duplicated, reordered or forged.")
         self.cluster.check_running()
+        self.cluster.receiver.check()
         self.report(f"- {sum(map(bool, self.refusals))} of {len(self.refusals)} bursts caused "
                     f"`overloaded` refusals." + ("" if any(self.refusals) else
                                                  " This run has not tested overload."))

@@ -39,15 +39,23 @@ class Receiver(Judge):
     def __init__(self) -> None:
         super().__init__()
         self.events = 0
+        self.losses: list[Any] = []  # A node reports the events that it deleted before delivery.
         self.last_event_at: dict[str, float] = {}
 
     def take(self, events: list[Any]) -> None:
         with self.lock:
             self.events += len(events)
             for event in events:
+                if event["type"] == "events.lost":
+                    self.losses.append(event["data"])
+                    continue
                 conversation = event["data"]["conversation"]
                 self.heads[conversation] = max(self.heads[conversation], event["data"]["seq"])
                 self.last_event_at[conversation] = time.monotonic()
+
+    def check(self) -> None:
+        if self.losses:
+            sys.exit(f"the webhook got {len(self.losses)} events.lost, first {self.losses[0]}")
 
     def pop_idle(self, seconds: float) -> list[str]:
         """Returns each conversation once that has had no event for so long."""
