@@ -185,6 +185,7 @@ def parse_options() -> argparse.Namespace:
 
 
 def main() -> None:
+    packages.restart_with_python_packages()  # The Python of Debian 12 lacks os.unshare.
     given = parse_options()
     packages.install(PACKAGES, services=["nftables", "nginx"])
     os.makedirs(given.out)
