@@ -61,6 +61,8 @@ bool file_completion::step(status& result) {
     return false;
   if (result.ok())
     result = finish();
+  if (std::error_code error; !result.ok() && !fs::exists(path_, error) && !error)
+    result = {ec::retry, "a newer upload has taken the place of " + path_.string()};
   if (result.code == ec::bad_file || result.code == ec::storage_failed)
     store_.drop(key_); // What could not be synced is not tried again.
   return true;

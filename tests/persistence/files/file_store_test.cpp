@@ -271,6 +271,17 @@ BOOST_DATA_TEST_CASE_F(fixture, one_upload_too_many_takes_the_place_of_the_oldes
     BOOST_TEST(files->length(keys[i]).has_value());
 }
 
+BOOST_FIXTURE_TEST_CASE(an_upload_that_is_evicted_during_its_check_is_no_disk_failure, fixture) {
+  start(false);
+  upload_key key{ada, ref_of("text")};
+  BOOST_REQUIRE(files->append(key, 0, "text").ok());
+  auto check = files->complete_soon(key);
+  files->drop(key);
+  status result;
+  BOOST_REQUIRE(check->step(result));
+  BOOST_TEST((result.code == ec::retry));
+}
+
 BOOST_DATA_TEST_CASE_F(fixture, contents_are_listed_by_their_first_byte_and_since_when,
                        plain_and_encrypted, encrypted) {
   start(encrypted);
