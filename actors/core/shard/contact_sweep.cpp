@@ -11,9 +11,9 @@ contact_sweep::contact_sweep(shard_id shard)
   // nop
 }
 
-/// After the retention sweep, so that a node that starts has not both to do.
+/// Half an hour after the retention sweep, so that the shard has only one of them to do.
 void contact_sweep::lead(moment now) {
-  pager_.lead(now, limits::retention_sweep_every);
+  pager_.lead(now, std::chrono::minutes{30});
 }
 
 std::vector<user_id> contact_sweep::answered(const rows& found, moment now) {

@@ -13,10 +13,13 @@ sweep_pager::sweep_pager(shard_id shard, key_range all, std::chrono::microsecond
   // nop
 }
 
-void sweep_pager::lead(moment now, std::chrono::microseconds delay) {
-  constexpr std::chrono::microseconds spread = limits::retention_sweep_every;
+void sweep_pager::lead(moment now, std::chrono::microseconds offset) {
+  constexpr std::chrono::microseconds period = limits::retention_sweep_every;
+  constexpr auto slot = period / shard_count;
+  auto earliest = std::chrono::microseconds{now.wall} + slot; // A new leader has other work first.
+  auto wait = (slot * shard_.value + offset + period - earliest % period) % period;
   current_ = all_;
-  next_at_ = now.steady + delay + spread * (shard_.value + 1) / shard_count;
+  next_at_ = now.steady + slot + wait;
 }
 
 void sweep_pager::rest() {

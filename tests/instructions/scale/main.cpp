@@ -88,9 +88,9 @@ void fill_rooms(const path& dir, size_t users) {
   group_copies{shape}.write(users / shape.users, *rows);
 }
 
-/// The last shard begins its retention sweep after an hour.
+/// Each shard begins its retention sweep in this time.
 void idle_hour(const path& dir, size_t) {
-  constexpr auto span = 1h + 50s;
+  constexpr auto span = 1h + 60s;
   bench_node node{open_rows(dir)};
   measure("the shards' jobs", [&] {
     for (auto passed = 0s; passed < span; ++passed)

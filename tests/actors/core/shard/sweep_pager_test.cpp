@@ -59,4 +59,18 @@ BOOST_FIXTURE_TEST_CASE(after_a_short_page_it_pauses_and_begins_again, fixture) 
   BOOST_TEST(next_read() == first);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_shard_is_swept_hourly_although_its_leader_keeps_changing, fixture) {
+  constexpr std::chrono::microseconds term = std::chrono::minutes{10};
+  auto sweeps = 0;
+  for (now.wall = 1'700'000'000'000'000; now.steady < std::chrono::hours{29};) {
+    core::sweep_pager next{{60}, all, std::chrono::hours{1}, 100};
+    next.lead(now);
+    now.steady += term;
+    now.wall += term.count();
+    actions out;
+    sweeps += next.tick(now, out) ? 1 : 0;
+  }
+  BOOST_TEST(sweeps == 24);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
