@@ -46,7 +46,7 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
   });
 
   // The unread line is set by the first message that arrived out of sight, and stays while the user reads on.
-  const readBefore = useRef<number>();
+  const readBefore = useRef<number>(undefined);
   const wasCaughtUp = useRef(true);
   const drawLine = (cursor = reading.cursor()) => {
     readBefore.current = cursor;
@@ -58,7 +58,7 @@ export function usePosition(conversation: Conversation, { view, all, messages, s
     drawLine();
 
   // While the window moves, rows pass through the page that nobody sees.
-  const move = useRef<{ place: Place }>();
+  const move = useRef<{ place: Place }>(undefined);
   const [arrival, setArrival] = useState<{ place: Place }>();
   const isStill = () => arrival !== undefined && arrival === move.current;
   const go = async (place: Place, cursor = reading.cursor()) => {

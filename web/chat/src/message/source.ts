@@ -10,7 +10,7 @@ export const useIsFetched = (file: FileRef | Thumbnail | undefined): boolean =>
   useSession().chat.isViewer || !!file?.key;
 
 /** Returns the `wanted` of such a file: 1 once its element has been on the screen, and 0 before. */
-export function useWantedOnScreen(file: FileRef | Thumbnail, element: RefObject<Element>): number {
+export function useWantedOnScreen(file: FileRef | Thumbnail, element: RefObject<Element | null>): number {
   const [wanted, setWanted] = useState(0);
   const isFetched = useIsFetched(file);
   useEffect(() => {

@@ -94,7 +94,7 @@ function Stage({ file, zoom, setZoom, swipe }:
   const box = useRef<HTMLDivElement>(null);
   const press = useRef({ x: 0, y: 0 });
   const shownZoom = useRef(1);
-  const centre = useRef<{ x: number; y: number }>();
+  const centre = useRef<{ x: number; y: number }>(undefined);
   const scroll = { x: box.current?.scrollLeft ?? 0, y: box.current?.scrollTop ?? 0 };
   useLayoutEffect(() => {
     const { clientWidth, clientHeight } = box.current!;

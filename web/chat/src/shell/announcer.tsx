@@ -27,7 +27,7 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
   const { chat, people: { nameOf } } = session;
   const [lines, setLines] = useState<{ text: string; expires?: number }[]>([]);
   const shown = useUnexpired(lines);
-  const announced = useRef<unknown>();
+  const announced = useRef<unknown>(undefined);
   const announce = (message: Said) => {
     const { sender, seq, expires } = message;
     const conversation = chat.conversation(message.conversation);

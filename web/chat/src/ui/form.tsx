@@ -84,13 +84,14 @@ export function Field({ label, hint, multiline, type = "text", autocomplete = "o
   const invalid = field === rest.name;
   const secret = autocomplete.endsWith("password");
   const props = { ...rest, id, autocomplete, "aria-invalid": invalid, "aria-describedby": `${id}-note` };
+  // Preact's types take one kind of input at a time, because each kind has other roles.
+  const shownType = (secret && !revealed ? "password" : type) as "text";
   return (
     <div class="field">
       <label for={id}>{label}</label>
       <div class="control">
         {multiline ? <textarea {...props} rows={2} />
-          : <input {...props} type={secret && !revealed ? "password" : type} autocapitalize="off"
-            spellcheck={false} />}
+          : <input {...props} type={shownType} autocapitalize="off" spellcheck={false} />}
         {secret && <IconButton icon={revealed ? "hide" : "eye"} label={t("showPassword")} aria-pressed={revealed}
           onClick={() => setRevealed(!revealed)} />}
       </div>

@@ -48,8 +48,8 @@ interface Props<Data> {
 export function Replacement<Data>({ part, draw, data, children }: Props<Data>, context?: object) {
   const [name] = useState(() => `part-${++lastSlot}`);
   const slot = useRef<HTMLSlotElement>(null);
-  const original = useRef<Original>();
-  const box = useRef<AppBox<Data>>();
+  const original = useRef<Original>(undefined);
+  const box = useRef<AppBox<Data>>(undefined);
   useLayoutEffect(() => {
     original.current = new Original(slot.current!, part);
     box.current = new AppBox(slot.current!, original.current.element);
