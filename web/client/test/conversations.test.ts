@@ -8,6 +8,7 @@ import { suite } from "../../test/suite.js";
 import { startJwtNode } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
 import type { Chat, Said, Shown, View } from "../src/index.js";
+import { stateOf } from "../src/internal.js";
 import { Client, pair, texts } from "./support/clients.js";
 
 const node = await startJwtNode();
@@ -168,6 +169,18 @@ suite("conversations", () => node.remove(), () => {
     await until(async () => (await ada.user.history(room.id)).length < 5);
     bob.proxy.down = false;
     await becomes(() => bob.received, ["before", "19", "20"]);
+  });
+
+  it("a reply ends when its message has passed the retention", async () => {
+    const [ada, bob] = await pair(node);
+    const room = await ada.chat.createRoom("short", [bob.name]);
+    const message = { ...await room.load((await room.send("before")).seq) as Said, key: "" };
+    const draft = stateOf(ada.chat).draft(room.id);
+    draft.setTask({ kind: "reply", message });
+    await Promise.all(numbers(20).map(text => room.send(text)));
+    assert.equal(draft.task?.message.text, "before");
+    await room.changeRoom({ keep: { seconds: 0, messages: 2 } });
+    await becomes(() => ada.chat.list().then(() => draft.task), undefined);
   });
 
   it("views of a live room have everybody's messages once", async () => {

@@ -7,9 +7,9 @@ import { addBackend } from "../../test/backend.js";
 import { defer, suite } from "../../test/suite.js";
 import { startJwtNode } from "../../test/users.js";
 import { becomes, until } from "../../test/wait.js";
-import { stateOf } from "../src/internal.js";
+import { stateOf, type Task } from "../src/internal.js";
 import { LiveList } from "../src/list.js";
-import type { Conversation } from "../src/node.js";
+import type { Conversation, Said } from "../src/node.js";
 import { cacheTables, sealingTables, userTables } from "../src/store/store.js";
 import { ignore } from "../src/util/basics.js";
 import { pair, type Client } from "./support/clients.js";
@@ -40,6 +40,24 @@ suite("a deleted conversation", () => node.remove(), () => {
     keys.forEach(key => drafts.set(key, "unsent"));
     await remove(room, ada);
     await becomes(() => keys.map(key => drafts.get(key)), ["", "", "unsent"]);
+  });
+
+  it("ends its replies and edits, also those of threads", async () => {
+    const [ada, bob] = await pair(node);
+    const [room, direct] = [await ada.chat.createRoom("club", [bob.name]), ada.chat.with(bob.name)];
+    const begin = async (conversation: Conversation, kind: Task["kind"], key = conversation.id) => {
+      const message = { ...await conversation.load((await conversation.send("mine")).seq) as Said, key: "" };
+      const draft = stateOf(ada.chat).draft(key);
+      draft.setTask({ kind, message });
+      if (kind === "edit")
+        draft.edits.set(message.seq, { text: "changed", mentions: [] });
+      return draft;
+    };
+    const drafts =
+      [await begin(room, "reply"), await begin(room, "edit", `${room.id}/2`), await begin(direct, "reply")];
+    await remove(room);
+    await becomes(() => drafts.map(({ task }) => task?.kind), [undefined, undefined, "reply"]);
+    assert.equal(stateOf(ada.chat).hasUnsavedWork, false);
   });
 
   it("loses its row, title and data, and is in no list of hidden ones", async () => {

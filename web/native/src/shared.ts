@@ -6,7 +6,6 @@ import { enRoom } from "../../chat/src/texts/en_room.js";
 import { withTexts } from "../../chat/src/texts/index.js";
 
 export { pollFacts, toggleVote } from "../../chat/src/additions/voting.js";
-export { endLostTask } from "../../chat/src/composer/lost_task.js";
 export { continues, isForPeople } from "../../chat/src/conversation/grouping.js";
 export { whyReadOnly } from "../../chat/src/conversation/read_only.js";
 export { commonEmoji } from "../../chat/src/emoji/common.js";

@@ -7,7 +7,6 @@ import { useSession, type Task } from "../state/session.js";
 import { t } from "../texts/index.js";
 import { preview } from "../texts/summary.js";
 import { Icon, IconButton } from "../ui/icon.js";
-import { endLostTask } from "./lost_task.js";
 
 export interface Tasks {
   task: Task | undefined;
@@ -22,7 +21,7 @@ export function useTasks(key: string, messages: readonly Shown[], hasEnd: boolea
   const { task, setTask } = draft;
   const [, show] = useState(task);
   useLayoutEffect(() => draft.subscribe(() => show(draft.task)), []);
-  useLayoutEffect(() => endLostTask(state, key, messages), [messages]);
+  useLayoutEffect(() => draft.renewFrom(messages), [messages]);
   const editLast = () => {
     const message = messages.filter(item => item.type === "message")
       .filter(({ sender, text, seq, poll }) => sender === chat.user && text && !poll && seq > 0).at(-1);

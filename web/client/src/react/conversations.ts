@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 
 
 import type { GrowingText } from "../growing.js";
 import type { Conversation, ParleyError, Shown, State, View, ViewOptions } from "../index.js";
-import { Activity, conversationError } from "../internal.js";
+import { Activity, conversationError, draftKey } from "../internal.js";
 import { LiveList, type ListState, type LiveListOptions } from "../list.js";
 import { useChat } from "./provider.js";
 import { none, useChatState, useSnapshot, useUntilLogout } from "./stores.js";
@@ -65,7 +65,10 @@ export function useMessages(conversation: Conversation | undefined, options: Vie
       conversation.leave(view);
     };
   }, [subject]);
-  return shown?.[0] === subject ? shown[1] : noMessages;
+  const result = shown?.[0] === subject ? shown[1] : noMessages;
+  const state = useChatState();
+  useEffect(() => open && state.draft(draftKey(open, options.thread)).renewFrom(result.messages), [result.messages]);
+  return result;
 }
 
 /** Returns the names of the members who are writing. A name goes with its message, or after 6 seconds. */

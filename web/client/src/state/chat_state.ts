@@ -38,10 +38,7 @@ export class ChatState {
     this.limits = limitsAt(chat.url);
     this.invitations = new Loaded(chat, () => chat.invitations(), reload => [chat.on("invitation", reload)]);
     this.rights = new Loaded(chat, async () => chat.can ?? chat.profile(), reload => [chat.on("can", reload)]);
-    const endTasks = () => this.#unfinished.forEach(draft => {
-      draft.edits.clear();
-      draft.setTask(undefined);
-    });
+    const endTasks = () => this.#unfinished.forEach(draft => draft.endTasks());
     chat.on("reset", endTasks);
     chat.on("removed", ({ id }) => this.drafts.remove(id));
     onRevocation(chat, () => {

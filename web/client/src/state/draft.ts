@@ -34,6 +34,12 @@ export class Draft extends Observable {
       ({ seq, apply }) => this.task?.message.seq === seq && this.renew(apply(this.task.message)));
     onOnline(chat, () => this.task?.message.seq
       && inBackground(conversation.load(this.task.message.seq).then(now => now && this.renew(now))));
+    chat.on("removed", removed => removed === conversation && this.endTasks());
+    conversation.on("change", ({ info }) => {
+      const seq = this.task?.message.seq;
+      if (seq && seq < (info?.kept_from ?? 0)) // The message has passed its retention.
+        this.endTasks();
+    });
   }
 
   readonly set = (changes: Partial<Pick<Draft, "task" | "caret" | "original" | "alsoInRoom">>): void => {
@@ -44,6 +50,19 @@ export class Draft extends Observable {
     ++this.tasksSet;
     this.set({ task, caret: 0 });
   };
+
+  /** Ends the reply or the edit, and drops the edits that were put aside. */
+  endTasks(): void {
+    this.edits.clear();
+    this.setTask(undefined);
+  }
+
+  /** Takes the messages of a view. Only a view shows that a message was deleted with its author. */
+  renewFrom(messages: readonly Message[]): void {
+    const now = this.task && messages.find(({ seq }) => seq === this.task!.message.seq);
+    if (now)
+      this.renew(now);
+  }
 
   /** Takes a later form of the task's message. If that is gone the task ends, but an edit keeps the user's changes. */
   renew(now: Message): void {

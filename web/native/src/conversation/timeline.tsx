@@ -2,14 +2,14 @@ import { useEffect, useMemo, useRef, useState, useSyncExternalStore, type ReactE
 import { AppState, FlatList, Pressable, StyleSheet, View } from "react-native";
 
 import type { Said, Shown } from "../../../client/src/index.js";
-import { draftKey, hasNoLogin, inBackground } from "../../../client/src/internal.js";
+import { hasNoLogin, inBackground } from "../../../client/src/internal.js";
 import { useMessages } from "../../../client/src/react.js";
 import { useLook } from "../look/look.js";
 import { TimelineContext, type MessageOptions, type TimelineScope } from "../message/context.js";
 import { MessageMenu } from "../message/menu.js";
 import { MessageRow } from "../message/row.js";
 import { Viewer } from "../message/viewer.js";
-import { continues, dayOf, endLostTask, errorText, isForPeople, t } from "../shared.js";
+import { continues, dayOf, errorText, isForPeople, t } from "../shared.js";
 import { useChatState } from "../state.js";
 import { Empty, Failure, layout } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
@@ -43,9 +43,7 @@ export function Timeline(props: TimelineProps): ReactElement {
 function Messages({ at, focused = true, conversation, thread, onOpenThread, onOpenFile, renderContent }:
   TimelineProps) {
   const { messages, view, older, loaded, error } = useMessages(conversation, { thread, at, with: ["people"] });
-  const [state, { labels }, toast] = [useChatState(), useLook(), useToast()];
-  const { chat } = state;
-  useEffect(() => endLostTask(state, draftKey(conversation, thread), messages), [messages]);
+  const [{ chat }, { labels }, toast] = [useChatState(), useLook(), useToast()];
   const list = useRef<FlatList<Shown>>(null);
   const [selected, setSelected] = useState<string>();
   const [picture, setPicture] = useState<{ key: string; index: number }>();
