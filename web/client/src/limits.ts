@@ -83,6 +83,8 @@ export const maxListPageRows = 256;
 /** A live list asks the node for its totals at most so often. */
 export const totalsPause = 500;
 export const listRetryAfter = 1000;
+/** A partial list asks so often whether the cluster is whole again. No push reports that. */
+export const partialListPause = 5000;
 /** A node passes `typing` on every 2 s at most. */
 export const typingLasts = 6000;
 

@@ -100,6 +100,23 @@ suite("a live list", () => node.remove(), () => {
     assert.deepEqual([(await chat.list()).partial, (await chat.totals()).partial], [true, true]);
   });
 
+  for (const source of ["a page", "the store"])
+    it(`is partial until the cluster is whole again, if it begins with ${source}`, async t => {
+      const [user, [writer]] = await userWithChats(1);
+      const ada = await Client.online(node, {}, user);
+      await ada.chat.list();
+      await ada.chat.close();
+      let isShardDown = true;
+      const parse = JSON.parse.bind(JSON);
+      t.mock.method(JSON, "parse", (text: string) => parse(text, (_, value: { conversations?: unknown } | null) =>
+        isShardDown && Array.isArray(value?.conversations) ? { ...value, partial: true } : value) as unknown);
+      ada.open();
+      const list = await follow(ada, source === "a page" ? { with: ["data"] } : {});
+      assert.deepEqual([titles(list), list.get().partial], [[writer!.name], true]);
+      isShardDown = false;
+      await becomes(() => [titles(list), list.get().partial], [[writer!.name], undefined]);
+    });
+
   it("reports why it cannot load", async () => {
     const ada = await Client.online(node);
     await ada.chat.close();

@@ -199,16 +199,18 @@ export class Device {
     if (this.#isReadingChanges || !this.#list.doubtful.size)
       return;
     this.#isReadingChanges = true;
+    let isWhole = true; // Otherwise a live list reads its own page, and so sees `partial`.
     this.#changesRead = readChanges(session, this.#list, this.#cache, this.#receiver, this.#emit, async fields => {
       const page = await this.request("conversations",
         { ...fields, limit: maxListPageRows, compact: true, ...this.#store.keeps("people") && { with: ["people"] } });
       if (online !== session.online) // Its sealed previews may not have been opened.
         throw interrupted();
+      isWhole &&= !(page as ListPage).partial;
       return page as ListPage;
     }).then(first => {
       if (first)
         session.options.store?.preload?.(this, first);
-      return true;
+      return isWhole;
     }, ({ retryable, code }: ParleyError) => {
       if (retryable && code !== "storage_full")
         this.#list.doubtful.add("");

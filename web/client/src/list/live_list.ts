@@ -1,7 +1,7 @@
 // The user's conversations, in order and current, loaded a page at a time.
 
 import type { Chat, Conversation, ConversationInfo, ListOptions, ListTotals, ParleyError } from "../index.js";
-import { listPageRows, listRetryAfter, maxListPageRows, totalsPause } from "../limits.js";
+import { listPageRows, listRetryAfter, maxListPageRows, partialListPause, totalsPause } from "../limits.js";
 import { ignore, type Timer } from "../util/basics.js";
 import { Emitter } from "../util/emitter.js";
 import { rethrowRetryable } from "../wire/errors.js";
@@ -19,6 +19,8 @@ export interface ListState {
   /** The first page is in, or without a connection what was stored. */
   loaded: boolean;
   hasMore: boolean;
+  /** A part of the cluster was unavailable at a load, so rows may be out of date. The list reloads when it is back. */
+  partial?: true;
   /** The reason why the first page could not be loaded. */
   error?: ParleyError;
 }
@@ -73,6 +75,7 @@ export class LiveList {
   #loaded = false;
   /** The rows are the node's, and no event was missed since. A reconnect then brings their changes as events. */
   #isCurrent = false;
+  #isPartial = false;
   #error: ParleyError | undefined;
   #state: ListState | undefined;
   #subscribers = 0;
@@ -80,6 +83,7 @@ export class LiveList {
   #loading: Promise<unknown> = Promise.resolve();
   #retry: Timer | undefined;
   #recount: Timer | undefined;
+  #probe: Timer | undefined;
   #notifying = false;
 
   constructor(chat: Chat, options: LiveListOptions = {}) {
@@ -167,18 +171,20 @@ export class LiveList {
     this.#isComplete = false;
     clearTimeout(this.#retry);
     clearTimeout(this.#recount);
+    clearTimeout(this.#probe);
     this.#recount = undefined;
   }
 
   #forget(): void {
     this.#known.clear();
     this.#next = undefined;
+    this.#setPartial(false);
     this.#changed();
   }
 
   #reconnected(): void {
     this.#asked.clear();
-    if (!this.#isCurrent || this.#error || this.#options.with?.includes("data"))
+    if (!this.#isCurrent || this.#isPartial || this.#error || this.#options.with?.includes("data"))
       this.#reload();
     else
       this.#renewPeople(this.get().conversations).then(ok => ok ? this.#changed(false) : this.#reload(), ignore);
@@ -241,8 +247,8 @@ export class LiveList {
   async #takeFromCache(limit: number): Promise<boolean> {
     const { which, title, with: extras, ...filter } = this.#options;
     const chat = this.#chat;
-    if (which === "hidden" || title || extras?.includes("data") || (chat.wasOffline && chat.state.name !== "online")
-      || !await chat.settled() || !chat.state.compact)
+    if (which === "hidden" || title || extras?.includes("data") || this.#isPartial
+      || (chat.wasOffline && chat.state.name !== "online") || !await chat.settled() || !chat.state.compact)
       return false;
     const after = await chat.request<unknown>("listed_after");
     if (typeof after !== "number")
@@ -270,11 +276,13 @@ export class LiveList {
   async #load(limit: number, page?: string, least = 0): Promise<void> {
     const rows: Conversation[] = [];
     let next = page;
+    let isPartial = this.#isPartial && (!!page || this.#chat.state.name !== "online");
     do {
       const some =
         await this.#chat.list({ ...this.#options, limit: Math.min(limit - rows.length, maxListPageRows), page: next });
       rows.push(...some);
       next = some.next;
+      isPartial ||= !!some.partial;
     } while (next && rows.length < least);
     if (this.#chat.state.code === "logged_out")
       return;
@@ -287,9 +295,21 @@ export class LiveList {
     namesOf(rows).forEach(name => this.#asked.add(name));
     if (!page)
       this.#isCurrent = this.#chat.state.name === "online";
+    this.#setPartial(isPartial);
     this.#loaded = true;
     this.#error = undefined;
     this.#changed();
+  }
+
+  /** The totals are the smallest answer that has `partial`. */
+  #setPartial(isPartial: boolean): void {
+    this.#isPartial = isPartial;
+    clearTimeout(this.#probe);
+    const probe = () => this.#chat.totals().then(
+      ({ partial }) => partial ? this.#setPartial(this.#isPartial) : this.#subscribers && this.#reload(),
+      ({ retryable }: ParleyError) => retryable && this.#setPartial(this.#isPartial));
+    if (isPartial && this.#subscribers)
+      this.#probe = setTimeout(() => void probe(), partialListPause);
   }
 
   #changed(recount = true): void {
@@ -333,6 +353,9 @@ export class LiveList {
       this.#inOrder(this.#known).slice(0, this.#loaded ? undefined : this.#options.limit ?? listPageRows);
     const totals = this.#isComplete ? totalsOf([...this.#known].flatMap(x => x.info ?? []).filter(x => this.#passes(x)))
       : (this.#next && this.#nodeTotals) ?? totalsOf(conversations.map(x => x.info!));
-    return { conversations, totals, loaded: this.#loaded, hasMore: !!this.#next, error: this.#error };
+    return {
+      conversations, totals, loaded: this.#loaded, hasMore: !!this.#next, error: this.#error,
+      ...this.#isPartial && { partial: true },
+    };
   }
 }
