@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
+import { Gate } from "./gate.js";
 
 const fixture = await Fixture.start();
 
@@ -50,6 +51,29 @@ suite("safety", fixture.stop, () => {
     await ada.act("regret", "recall");
     await ada.click("recall");
     await ada.sees(".gone");
+  });
+
+  test("a first login neither shows nor announces the messages of a blocked user", async () => {
+    const [phone, troll, friend] =
+      await Promise.all([fixture.client("una"), fixture.client("troll"), fixture.client("friend")]);
+    const room = await phone.createRoom("Choir", ["troll", "friend"]);
+    await phone.changeContact("troll", "block");
+    await troll.conversation(room.id).send("insult");
+    const una = await fixture.visit();
+    const gate = await Gate.before(una.page, "contacts");
+    gate.hold();
+    await una.page.reload();
+    const shown = await una.record(".last-line, .message, [aria-live] *");
+    await una.signIn("una");
+    await una.row("Choir").click();
+    await troll.conversation(room.id).send("another insult");
+    await friend.with("una").send("welcome");
+    await una.sees(".last-line", "welcome");
+    gate.release();
+    await friend.conversation(room.id).send("rehearsal");
+    await becomes(() => una.page.locator(".folded").count(), 2);
+    await una.sees("[aria-live]", "rehearsal");
+    assert.deepEqual((await shown()).filter(text => text.includes("insult")), []);
   });
 
   test("a link shows the room and lets in, a ban names its reason, and a revoked link is of no use", async () => {

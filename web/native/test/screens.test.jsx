@@ -279,6 +279,24 @@ test("an offline start folds the messages of a blocked user in the list, the tim
   }
 });
 
+test("a first login shows no message of a blocked user while the blocks are loading", async () => {
+  await (await start()).changeContact(await node.userName("Bob"), "block");
+  await opened[0].chat.logout();
+  await quit();
+  await bob.sendMessage(room, { text: "Rude" });
+  const chat = await start();
+  const contacts = chat.contacts.bind(chat);
+  let release;
+  const released = new Promise(resolve => release = resolve);
+  chat.contacts = which => released.then(() => contacts(which));
+  await render(messengerOf(chat));
+  await press("Garden");
+  await screen.findByText(/^\d members$/);
+  expect(screen.queryAllByText(/Rude/, everywhere)).toEqual([]);
+  release();
+  await becomes(() => screen.queryAllByText("Message of a person you blocked", everywhere).length, 2);
+});
+
 test("an offline start shows pictures and avatars, and plays a voice note", async () => {
   const sender = await startBob();
   const garden = await sender.createRoom("Roses", [await node.userName("Ada")]);

@@ -42,7 +42,8 @@ function useWriting({ conversation, thread }: Place) {
 
 export function StandaloneMessage({ message, previous, ...place }: Place & { message: Shown; previous?: Shown }) {
   const { room, reason, tasks } = useWriting(place);
-  const messages = previous && isForPeople(previous) ? [previous, message] : [message];
+  const isHeld = useSession().people.awaitsBlocks && !place.conversation.peer;
+  const messages = isHeld ? [] : previous && isForPeople(previous) ? [previous, message] : [message];
   const rows = useRows({ room, messages, inThread: !!place.thread, begin: reason ? undefined : tasks.setTask });
   return (
     <ol class={listClass(useSurface(), place.conversation)}>

@@ -7,7 +7,7 @@ export const previewLength = 120;
 
 /** The author stands apart from the text, because each has its own direction. */
 export function lastLine({ chat, people }: Pick<ChatState, "chat" | "people">, { latest: last, peer }: Conversation) {
-  if (!last)
+  if (!last || (!peer && people.awaitsBlocks))
     return { text: "" };
   if (!peer && last.type === "message" && people.isBlocked(last.sender))
     return { text: t("folded") };

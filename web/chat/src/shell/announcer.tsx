@@ -38,14 +38,14 @@ export function Announcer({ open, alert }: { open: Conversation | undefined; ale
       return;
     if (surface.layout === "chat" ? conversation !== open : surface.layout === "list") // Another element has it.
       return;
-    const profile = session.people.awaitProfile(sender);
+    const people = [session.people.awaitProfile(sender), session.people.awaitBlocks()];
     const stopFollowing = onChange(chat, conversation, change => {
       if (change.seq === seq)
         message = change.apply(message) as Said;
     });
-    announced.current = Promise.allSettled([announced.current, profile]).then(() => { // In the order of arrival.
+    announced.current = Promise.allSettled([announced.current, ...people]).then(() => { // In the order of arrival.
       stopFollowing();
-      if (message.type !== "message" || !unexpired(chat, [message])[0])
+      if (message.type !== "message" || session.people.isBlocked(sender) || !unexpired(chat, [message])[0])
         return;
       const author = peer || inSight || !title ? nameOf(sender) : t("authorInRoom", nameOf(sender), title);
       const text = summary(message, nameOf) + (message.interrupted ? ` (${t("interrupted")})` : "");

@@ -47,7 +47,7 @@ export function Shell({ top, alert, startChat }: { top?: ComponentChildren; aler
 
 /** A link may name a chat on a page of the list that is not loaded, or an open room that the user has not joined. */
 function OpenChat({ conversation }: { conversation: Conversation }) {
-  const { chat, list, online } = useSession();
+  const { chat, list, people, online } = useSession();
   useWatch(conversation);
   const { isOnlyWatched, watchError } = conversation;
   const mayBeListed = !online || !!conversation.peer || !!watchError || !!conversation.watching?.member;
@@ -63,7 +63,8 @@ function OpenChat({ conversation }: { conversation: Conversation }) {
   const isPreviewed = useRef(false); // It stays while the row of a user who has joined is on its way.
   isPreviewed.current = isOnlyWatched || (isPreviewed.current && !!conversation.watching);
   if (conversation.info ?? (isPreviewed.current || (conversation.peer && list.loaded)))
-    return <ConversationPane key={Math.trunc((Date.now() - openedAt) / reopenMs)} conversation={conversation} />;
+    return !conversation.peer && people.awaitsBlocks ? <Placeholder>{null}</Placeholder>
+      : <ConversationPane key={Math.trunc((Date.now() - openedAt) / reopenMs)} conversation={conversation} />;
   if (isMissing && watchError?.code === "forbidden" && !chat.isViewer) // The room is open, but not watchable.
     return <Placeholder><Join id={conversation.id} /></Placeholder>;
   const isExplained = watchError?.code === "banned" || watchError?.code === "dissolved";

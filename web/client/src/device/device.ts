@@ -384,7 +384,7 @@ export class Device {
   #forget(): void {
     this.#list.clear();
     this.#cache.clear();
-    this.#cache.takeBlocks([], true);
+    this.session.update({ blocked: undefined });
     void this.#writer.write(["list"]);
   }
 

@@ -34,6 +34,8 @@ export class People extends Observable {
   /** The next `people` request, which takes names until the next microtask. */
   #batch: { names: string[]; done: Promise<unknown> } | undefined;
   #hasContacts = false;
+  /** The ids of the blocked users, which load before the contacts. */
+  #blocks: string[] | undefined;
   /** The names under which the user and the contacts appear, as `looks` gives them. */
   #friendNames: Set<string> | undefined;
 
@@ -126,9 +128,24 @@ export class People extends Observable {
     };
   }
 
-  /** Until the contacts are loaded, the stored blocks apply. */
+  /** Until the blocks are loaded, the stored ones apply. */
   isBlocked(name: string): boolean {
-    return this.contacts.get(name)?.blocked ?? (!this.#hasContacts && !!this.chat.storedBlocks?.includes(userId(name)));
+    const blocks = this.#blocks ?? this.chat.storedBlocks;
+    return this.contacts.get(name)?.blocked ?? (!this.#hasContacts && !!blocks?.includes(userId(name)));
+  }
+
+  /** The store has no blocks, as at a device's first login, and they are on their way. Rooms' messages must wait. */
+  get awaitsBlocks(): boolean {
+    const { storedBlocks, isViewer, wasOffline, state } = this.chat;
+    return !this.#blocks && !storedBlocks && !isViewer && !wasOffline && state.name !== "refused";
+  }
+
+  /** Resolves when `awaitsBlocks` is false. */
+  async awaitBlocks(): Promise<void> {
+    let stop: Stop | undefined;
+    if (this.awaitsBlocks)
+      await new Promise<void>(resolve => stop = this.subscribe(() => this.awaitsBlocks || resolve()));
+    stop?.();
   }
 
   /** Blocked users are in their own group only. */
@@ -169,8 +186,13 @@ export class People extends Observable {
   async #refresh(): Promise<void> {
     this.#requestedAt.forEach((_, name) => this.#loaded.has(name) || this.#requestedAt.delete(name));
     const before = new Map(this.contacts);
-    const loaded = new Map<string, Contact>();
-    for (const which of ["contacts", "asked", "asking", "blocked"] as const)
+    const blocked = await this.chat.contacts("blocked").catch(rethrowRetryable);
+    this.#blocks = blocked?.map(contact => contact.user_id) ?? this.#blocks ?? this.chat.storedBlocks ?? [];
+    this.#namesChanged();
+    if (!blocked)
+      return;
+    const loaded = new Map(blocked.map(contact => [contact.name, contact]));
+    for (const which of ["contacts", "asked", "asking"] as const)
       for (const contact of await this.chat.contacts(which))
         loaded.set(contact.name, contact);
     const pushedMeanwhile = [...this.contacts].filter(([name, contact]) => before.get(name) !== contact);

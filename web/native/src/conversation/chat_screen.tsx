@@ -29,16 +29,18 @@ export function ChatScreen(props: ChatScreenProps): ReactElement {
 function Content({ keyboardOffset, onBack, ...props }: ChatScreenProps): ReactElement {
   const { conversation, thread } = props;
   const [{ labels }, pin] = [useLook(), useRoom(conversation).pins.at(-1)];
+  const isHeld = useChatState().people.awaitsBlocks && !conversation.peer;
   const [place, setPlace] = useState({ at: props.at, visit: 0 });
   return (
     <KeyboardAvoidingView behavior="padding" keyboardVerticalOffset={keyboardOffset} style={layout.fill}>
       {onBack && <Header conversation={conversation} thread={thread} onBack={onBack} />}
       <ConnectionNotice />
       {conversation.sealed && <Notice icon="lock" text={labels.sealed} />}
-      {pin && !thread && <Pressable role="button" onPress={() => setPlace({ at: pin.seq, visit: place.visit + 1 })}>
+      {pin && !thread && !isHeld && <Pressable role="button"
+        onPress={() => setPlace({ at: pin.seq, visit: place.visit + 1 })}>
         <Banner icon="pin" message={pin} />
       </Pressable>}
-      {!!thread && <Root conversation={conversation} thread={thread} />}
+      {!!thread && !isHeld && <Root conversation={conversation} thread={thread} />}
       <Timeline key={place.visit} {...props} at={place.at} />
       <Composer {...props} />
     </KeyboardAvoidingView>

@@ -42,8 +42,10 @@ export function Timeline(props: TimelineProps): ReactElement {
 
 function Messages({ at, focused = true, conversation, thread, onOpenThread, onOpenFile, renderContent }:
   TimelineProps) {
-  const { messages, view, older, loaded, error } = useMessages(conversation, { thread, at, with: ["people"] });
-  const [{ chat }, { labels }, toast] = [useChatState(), useLook(), useToast()];
+  const [{ chat, people }, { labels }, toast] = [useChatState(), useLook(), useToast()];
+  const isHeld = people.awaitsBlocks && !conversation.peer;
+  const { messages, view, older, loaded, error } =
+    useMessages(isHeld ? undefined : conversation, { thread, at, with: ["people"] });
   const list = useRef<FlatList<Shown>>(null);
   const [selected, setSelected] = useState<string>();
   const [picture, setPicture] = useState<{ key: string; index: number }>();
@@ -113,7 +115,7 @@ function Messages({ at, focused = true, conversation, thread, onOpenThread, onOp
         <FlatList
           ref={list} inverted role="log" aria-live="off" aria-label={t("messages")} tabIndex={0}
           data={newestFirst} renderItem={renderItem} initialNumToRender={15} windowSize={11}
-          ListHeaderComponent={Activity} contentContainerStyle={!!thread && styles.belowRoot}
+          ListHeaderComponent={isHeld ? undefined : Activity} contentContainerStyle={!!thread && styles.belowRoot}
           keyboardShouldPersistTaps="handled" keyboardDismissMode="interactive"
           maintainVisibleContentPosition={
             { minIndexForVisible: 0, ...showsEnd && { autoscrollToTopThreshold: nearEnd } }}
