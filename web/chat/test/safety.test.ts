@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { isMuted } from "../../client/src/list.js";
 import { suite } from "../../test/suite.js";
 import { becomes } from "../../test/wait.js";
 import { Fixture } from "./fixture.js";
@@ -97,6 +98,24 @@ suite("safety", fixture.stop, () => {
     await becomes(async () => (await room.links()).some(x => x.link === link), false);
     await ada.go(`#enter/${"1".repeat(32)}/${code}`);
     await ada.sees(".pane", ada.text("linkEnded"));
+  });
+
+  test("an admin undoes a mute in the menu of a message, and a ban in its author's card", async () => {
+    const [{ ada, bob }, rex] = await Promise.all([fixture.pair(), fixture.client("rex")]);
+    const room = await bob.createRoom("Forum", [ada.name, "rex"]);
+    await room.changeMembers([ada.name], { role: "admin" });
+    await rex.conversation(room.id).send("noise");
+    await room.changeMembers(["rex"], { muted_until: "forever" });
+    await ada.openChat("Forum");
+    await ada.sees("header", "3 members");
+    await ada.act("noise", "unmuteMember");
+    await becomes(async () => isMuted((await room.members()).find(({ name }) => name === "rex")), false);
+
+    await room.expel(["rex"]);
+    await ada.sees("header", "2 members");
+    await ada.page.locator(".author", { hasText: "rex" }).click();
+    await ada.click("unban");
+    await becomes(() => room.members("banned"), []);
   });
 
   test("an admin makes a link, removes a reaction, bans for a day, ends a wave, and takes over", async () => {
