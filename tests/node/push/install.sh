@@ -6,7 +6,7 @@ place=$(realpath -m ../../../build/push-doubles)
 cat pom.xml requirements.txt | cmp -s - "$place/.installed" && exit 0
 rm -rf "$place"
 mvn --quiet --batch-mode --strict-checksums -DoutputDirectory="$place/pushy" \
-  org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies
+  org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies
 ../../../tools/python -m venv "$place/venv"
 "$place/venv/bin/pip" download --quiet --disable-pip-version-check --only-binary :all: --no-deps \
   --dest "$place/venv" -r requirements.txt

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createECDH, generateKeyPairSync, sign, type KeyObject, type SignKeyObjectInput } from "node:crypto";
 import { describe, it } from "node:test";
 
-import ece from "http_ece";
+import * as ece from "http_ece";
 
 import { ApnsStandIn, apple } from "./apns_stand_in.js";
 import { Delivery } from "./delivery.js";

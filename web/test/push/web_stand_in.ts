@@ -3,7 +3,7 @@
 
 import { createECDH, createHash, type ECDH } from "node:crypto";
 
-import ece from "http_ece";
+import * as ece from "http_ece";
 import { importJWK, jwtVerify } from "jose";
 
 import { parse, type Answer, type Request, type StandIn } from "./stand_in.js";
