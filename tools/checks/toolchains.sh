@@ -28,7 +28,7 @@ if ! has_version 3.10 mvn --batch-mode --version; then
   command -v mvn >/dev/null || tools/install-packages maven # An older one fetches the new one.
   mvn --quiet --batch-mode --strict-checksums -DoutputDirectory="$toolchains" \
     -Dartifact=org.apache.maven:apache-maven:$maven:tar.gz:bin \
-    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy
   tar -xf "$toolchains/apache-maven-$maven-bin.tar.gz" -C "$toolchains"
   hash -r
 fi
