@@ -3,6 +3,7 @@
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/mail/actions.hpp"
 #include "actors/core/mail/before_send.hpp"
+#include "actors/core/mail/sent_profiles.hpp"
 #include "actors/core/policy/judged_text.hpp"
 #include "actors/core/policy/policy_view.hpp"
 #include "actors/core/policy/watchable.hpp"
@@ -55,7 +56,8 @@ struct room_state {
   uint32_t aside = 0; ///< That of the last record.
   time_us last_time = 0;
   time_us due = 0; ///< When something ends that is kept for a time (housekeeping.hpp); 0: never.
-  uint32_t viewers = 0; ///< As last published (members/room_watchers.hpp).
+  uint32_t viewers = 0;          ///< As last published (members/room_watchers.hpp).
+  sent_profiles watched_senders; ///< Non-members have got their messages, live or from history.
 
   /// The members' keys as they were last read (members/member_keys.hpp).
   struct {

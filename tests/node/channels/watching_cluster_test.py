@@ -44,17 +44,16 @@ class ThreeNodes(Channels, ClusterApp):
             self.assertEqual(watch.pushes("watch_gap"), [])
         wait_for(lambda: self.does(self.key, f"GET rooms/{self.room}").get("viewers") == 6)
 
-    def test_watchers_get_the_rename_and_the_deletion_of_a_sender(self):
+    def check_profile_pushes(self, show_a_message):
         def pushed(stream, wanted):
             stream.frame(lambda x: "id" not in x and wanted(x.get("people", {})))
 
         for node in self.nodes:  # Pushes of profiles come with the disk format 14.
             wait_for(lambda x=node: "settings" in x.insist("GET", "/v1/limits").json["features"])
+        self.write(0, "welcome")
         watches = [self.watch_at(node, x) for node in self.nodes
                    for x in (self.user().token, self.viewer(self.room))]
-        self.write(0, "hello")
-        for watch in watches:
-            sender = watch.until("hello")[-1]["sender_id"]
+        sender = [show_a_message(x)["sender_id"] for x in watches][0]
         self.does(self.key, f"PUT users/{self.ada.id}", {"display_name": "Ada L."})
         for watch in watches:
             pushed(watch.stream,
@@ -62,6 +61,16 @@ class ThreeNodes(Channels, ClusterApp):
         self.does(self.key, f"DELETE users/{self.ada.id}")
         for watch in watches:
             pushed(watch.stream, lambda x: x.get("closed") == [sender])
+
+    def test_watchers_get_the_rename_and_the_deletion_of_a_live_sender(self):
+        def live(watch):
+            self.write(0, "hello")
+            return watch.until("hello")[-1]
+        self.check_profile_pushes(live)
+
+    def test_watchers_get_the_rename_and_the_deletion_of_a_sender_in_the_history(self):
+        self.check_profile_pushes(
+            lambda x: x.stream.ask("history", conversation=self.room)["history"]["messages"][-1])
 
     def test_watches_resume_after_the_leader_is_killed_and_a_ban_still_applies(self):
         eve, mal, secret = self.user(), self.user(), random_word()

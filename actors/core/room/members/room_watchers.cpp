@@ -176,7 +176,7 @@ void room_watchers::send_batches(seq_t upto) {
       bytes += end->what.bytes.size_bytes();
       if (senders.insert(end->what.sender).second) {
         profiles_.add_profile(end->what.sender, batch.people);
-        senders_.add(end->what.sender);
+        room_.watched_senders.add(end->what.sender);
       }
       if (end->edits != 0 && (news.first_edited == 0 || end->edits < news.first_edited))
         news.first_edited = end->edits;
@@ -190,12 +190,12 @@ void room_watchers::send_batches(seq_t upto) {
 }
 
 void room_watchers::take(const changed_profiles& x) {
-  senders_.mark_outdated(x);
+  room_.watched_senders.mark_outdated(x);
   send_outdated_profiles();
 }
 
 void room_watchers::send_outdated_profiles() {
-  auto users = senders_.take_outdated();
+  auto users = room_.watched_senders.take_outdated();
   for (auto part : parts_of(users, limits::profiles_per_push)) {
     std::vector some(part.begin(), part.end());
     profiles_.refresh(some, [this, some] { send_profiles(some); });
@@ -207,7 +207,7 @@ void room_watchers::send_profiles(const std::vector<user_id>& users) {
   wire::profiles page;
   for (auto user : users)
     if (auto x = profiles_.find(user); x == nullptr || x->is_unreadable)
-      senders_.mark_outdated(user);
+      room_.watched_senders.mark_outdated(user);
     else if (x->name.empty())
       page.closed.push_back(user);
     else

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/core/mail/sent_profiles.hpp"
 #include "actors/core/room/members/profile_cache.hpp"
 #include "actors/core/room/timeline/room_log.hpp"
 
@@ -28,7 +27,7 @@ public:
   void decide(const waiting_request& x, const wire::watch& body);
   void renew(const watch_lease& x);
 
-  /// Sends the new profiles of those senders whose old ones were in a batch.
+  /// Sends the new profiles of the room's `watched_senders`.
   void take(const changed_profiles& x);
 
   /// Call these two for what has become durable.
@@ -85,7 +84,6 @@ private:
   room_log& log_;
   profile_cache& profiles_;
   std::map<session_id, lease> threads_; ///< By thread_address().
-  sent_profiles senders_;
   rules rules_;
   uint64_t version_ = 0;
   std::deque<queued_record> queue_;

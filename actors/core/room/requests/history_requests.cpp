@@ -168,6 +168,10 @@ void history_requests::answer(const waiting_request& x, const std::vector<row>& 
   wire::history_page result{room_.id, last, {}, more, room_.conversation->first};
   for (auto& y : shown)
     result.records.push_back(y.value.bytes());
+  if (room_.is_watchable() && room_.members.current(x.from->user) == nullptr)
+    for (auto& y : shown)
+      if (auto stored = wire::decode_server(y.value))
+        room_.watched_senders.add(std::get<wire::message>(stored->body).sender);
   if (back)
     std::ranges::reverse(result.records);
   room_.out->answer(x.from->session, x.what.number,
