@@ -41,7 +41,10 @@ void admin_query_state::add(const rows& x) {
   if (names_)
     return add_actor_names(x);
   if (x.code != ec::none || x.results.empty())
-    return refuse(x.code == ec::none ? ec::internal : x.code);
+    return x.code == ec::retry
+             ? refuse(x.code,
+                      "a shard that this list needs does not answer; check `cluster status`")
+             : refuse(x.code == ec::none ? ec::internal : x.code);
   if (audit_page_) {
     audit_page_->add(x.results);
     return read_audit_page();

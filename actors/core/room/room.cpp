@@ -599,8 +599,10 @@ bool room::decide_next() {
     log_.refuse(next, wrong);
   else if (ready(next))
     decide(next);
-  else if (checks_.give_up())
-    log_.refuse(next, {ec::retry, "the shard of a user whom the request needs does not answer"});
+  else if (auto silent = checks_.give_up())
+    log_.refuse(
+      next, {ec::retry, "shard " + std::to_string(silent->value)
+                          + ", which holds an account that the request needs, does not answer"});
   else
     return false;
   if (rare_

@@ -532,13 +532,14 @@ private:
       std::visit([this](auto& y) { this->drop(y); }, x);
     else if constexpr (std::is_same_v<Mail, room_mail> || std::is_same_v<Mail, inbox_mail>)
       if (auto asked = std::get_if<requests>(&x.what))
-        refuse(*asked, ec::retry, route_.leader() ? "" : why_no_leader());
+        refuse(*asked, ec::retry,
+               route_.leader() ? "" : why_no_leader(std::is_same_v<Mail, room_mail>));
   }
 
-  std::string why_no_leader() const {
-    return "shard " + std::to_string(id_.value)
-           + " has no leader: a majority of its replicas may be down or unreachable; repeat the"
-             " same request later";
+  std::string why_no_leader(bool for_room) const {
+    return "shard " + std::to_string(id_.value) + ", which holds "
+           + (for_room ? "the conversation" : "an account that the request needs")
+           + ", has no leader: a majority of its replicas may be down; repeat the request later";
   }
 
   void refuse(const requests& what, ec code, std::string_view text = {}) {

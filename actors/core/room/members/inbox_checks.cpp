@@ -12,6 +12,7 @@
 
 #include "schema/tenants.hpp"
 #include <algorithm>
+#include <bit>
 
 namespace parley::core {
 
@@ -184,9 +185,9 @@ ec inbox_checks::may_name(user_id user, const wire::content& x) const {
   return ec::none;
 }
 
-bool inbox_checks::give_up() {
+std::optional<shard_id> inbox_checks::give_up() {
   if (asked_users_.empty())
-    return false;
+    return std::nullopt;
   auto now = room_.now.steady;
   if (now >= silent_until_)
     silent_shards_ = 0;
@@ -196,10 +197,10 @@ bool inbox_checks::give_up() {
   if (now >= give_up_at_)
     silent_shards_ |= awaited;
   if ((awaited & silent_shards_) == 0)
-    return false;
+    return std::nullopt;
   silent_until_ = now + silence_remembered_for;
   asked_users_.clear();
-  return true;
+  return shard_id{static_cast<uint8_t>(std::countr_zero(awaited & silent_shards_))};
 }
 
 void inbox_checks::forget() {

@@ -5,6 +5,7 @@
 #include "actors/core/room/timeline/room_log.hpp"
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -71,9 +72,9 @@ public:
   /// Whether the user may send a content with these files.
   ec may_name(user_id user, const wire::content& x) const;
 
-  /// Returns true, and drops the open questions, if one of them is for a shard that does not
-  /// answer. The request must be refused then, because all later ones of the room wait behind it.
-  bool give_up();
+  /// If an open question is for a shard that does not answer, drops them all and returns that
+  /// shard. The request must be refused then, because all later ones of the room wait behind it.
+  std::optional<shard_id> give_up();
 
   /// The request is decided: the next one asks anew.
   void forget();

@@ -77,16 +77,16 @@ BOOST_AUTO_TEST_CASE(a_silent_shard_stalls_a_room_only_once) {
   BOOST_REQUIRE((shard_of(ada) != shard_of(bob)));
   checks.know_user(ada, ada);
   pass(2s); // An election.
-  BOOST_TEST(!checks.give_up());
+  BOOST_TEST(!checks.give_up().has_value());
   pass(4s);
-  BOOST_TEST(checks.give_up());
+  BOOST_TEST(checks.give_up().has_value());
   checks.know_user(ada, ada);
-  BOOST_TEST(checks.give_up());
+  BOOST_TEST(checks.give_up().has_value());
   checks.know_user(bob, bob);
-  BOOST_TEST(!checks.give_up());
+  BOOST_TEST(!checks.give_up().has_value());
   checks.take(user_checked{.user = ada}); // Its shard is back.
   checks.know_user(ada, ada);
-  BOOST_TEST(!checks.give_up());
+  BOOST_TEST(!checks.give_up().has_value());
 }
 
 BOOST_AUTO_TEST_CASE(nobody_waits_for_ever_for_a_file) {
