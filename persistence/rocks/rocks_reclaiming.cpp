@@ -11,6 +11,7 @@
 #include <rocksdb/listener.h>
 
 #include <condition_variable>
+#include <map>
 #include <mutex>
 #include <stop_token>
 #include <string>
@@ -171,25 +172,27 @@ private:
 
   void watch(const std::stop_token& ended, rocksdb::DB& db,
              const std::vector<rocksdb::ColumnFamilyHandle*>& families) {
-    auto moves = false;
+    std::map<rocksdb::ColumnFamilyHandle*, bool> moves;
     std::unique_lock lock{mutex_};
     while (wakes_.wait(lock, ended, [this] { return changed_; })) {
       changed_ = false;
       lock.unlock();
-      if (auto wanted = has_many(db, moves); std::exchange(moves, wanted) != wanted) {
-        auto held = hold_options();
-        for (auto family : families)
+      for (auto family : families) {
+        auto wanted = has_many(db, family, moves[family]);
+        if (std::exchange(moves[family], wanted) != wanted) {
+          auto held = hold_options();
           (void)db.SetOptions(family, move_large_rows(wanted));
+        }
       }
       lock.lock();
     }
   }
 
-  static bool has_many(rocksdb::DB& db, bool moves) {
+  static bool has_many(rocksdb::DB& db, rocksdb::ColumnFamilyHandle* family, bool moves) {
     uint64_t all = 0;
     uint64_t holes = 0;
-    db.GetAggregatedIntProperty(rocksdb::DB::Properties::kLiveBlobFileSize, &all);
-    db.GetAggregatedIntProperty(rocksdb::DB::Properties::kLiveBlobFileGarbageSize, &holes);
+    db.GetIntProperty(family, rocksdb::DB::Properties::kLiveBlobFileSize, &all);
+    db.GetIntProperty(family, rocksdb::DB::Properties::kLiveBlobFileGarbageSize, &holes);
     return holes > all / (moves ? 8 : 4);
   }
 
@@ -214,7 +217,7 @@ std::shared_ptr<rocksdb::EventListener> reclaiming::listener() const {
 }
 
 void reclaiming::begin(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* const> families) {
-  filters_->use(&db, {families.begin(), families.end()});
+  filters_->use(&db, {families.begin() + 1, families.end()});
   holes_->begin(db, {families.begin(), families.end()});
 }
 

@@ -20,8 +20,9 @@ namespace parley {
 /// conversations say how far they let go. Rows that nothing compacts are compacted by
 /// RocksDB about once in thirty days.
 ///
-/// Large rows leave a hole in their file (docs/decisions/0027). While a quarter of all such
-/// files is holes, compactions move what is left in the oldest ones; else nothing is moved.
+/// Large rows leave a hole in their file (docs/decisions/0027). While a quarter of a column
+/// family's blob files is holes, compactions move what is left in the oldest ones; else nothing is
+/// moved. That includes Raft's log, where one entry of a quiet group would keep a whole file.
 class reclaiming {
 public:
   reclaiming();
@@ -33,7 +34,7 @@ public:
   std::shared_ptr<rocksdb::EventListener> listener() const;
 
   /// Once they are open, and before they are closed: until then, and from then on, nothing
-  /// is dropped.
+  /// is dropped. The first family is that of Raft's log.
   void begin(rocksdb::DB& db, std::span<rocksdb::ColumnFamilyHandle* const> families);
   void end();
 

@@ -97,7 +97,7 @@ public:
     auto result = rocksdb::DB::Open(database, path, families, &handles_, &db);
     db_.reset(db);
     if (db_)
-      reclaiming_.begin(*db_, std::span{handles_}.subspan(1));
+      reclaiming_.begin(*db_, handles_);
     return result;
   }
 

@@ -199,6 +199,30 @@ BOOST_AUTO_TEST_CASE(holes_among_large_rows_are_closed_while_others_are_written)
   BOOST_TEST(at.left(room).size() == 20u);
 }
 
+BOOST_AUTO_TEST_CASE(entries_of_a_quiet_group_do_not_keep_those_that_a_busy_one_has_cut) {
+  constexpr uint64_t size = 64 << 10;
+  constexpr uint64_t per_round = 16;
+  constexpr group_id quiet{1};
+  constexpr group_id busy{2};
+  rocks_options small;
+  small.memtable_bytes = 1 << 20;
+  place at{true, small};
+  std::mt19937_64 dice{1};
+  uint64_t rounds = 0;
+  wait_until("the files have a fraction of what was written", [&] {
+    ++rounds;
+    effect change;
+    change.cleared.push_back(keys::log_entries(busy, 0, rounds * per_round - 1));
+    change.put(keys::log_entry(quiet, rounds), row_of_large_message(2000, dice));
+    for (uint64_t i = 0; i < per_round; ++i)
+      change.put(keys::log_entry(busy, rounds * per_round + i), row_of_large_message(size, dice));
+    BOOST_REQUIRE(write_behind(*at.rows, change).ok());
+    return rounds >= 100 && metrics_of(*at.rows).file_bytes < 40 * per_round * size;
+  });
+  for (uint64_t i = 1; i <= rounds; ++i)
+    BOOST_TEST(at.has(keys::log_entry(quiet, i)));
+}
+
 /// RocksDB changes options in the writers' turn. Were it told to by the listener that hears of a
 /// flush, a writer that waits for that flush would wait for ever, and so would this case.
 BOOST_AUTO_TEST_CASE(writes_go_on_while_holes_come_and_go) {
