@@ -6,8 +6,8 @@
 
 Two swarms run from start to end: pairs that make the SDK's requests, and the watchers of a room.
 Each stretch adds a small swarm of the scenario mixed, and keeps one node under a fault for a
-third of its time. Every second stretch begins with a burst of overload. Messages are kept for two
-minutes longer than a stretch lasts.
+third of its time. Every second stretch begins with a burst of messages, during which the nodes
+get little CPU. Messages are kept for two minutes longer than a stretch lasts.
 
 The run fails if
 - a swarm's checker finds a violation, or a swarm does not drain;
@@ -35,6 +35,7 @@ from typing import Any
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "bench"))
 import packages  # noqa: E402
+from cpu_share import cpu_share  # noqa: E402
 from nodes import BAD_DISK, Node  # noqa: E402
 from soak_cluster import PATIENCE, Cluster  # noqa: E402
 from soak_faults import FAULTS, prepare_disk, schedule  # noqa: E402
@@ -46,7 +47,9 @@ PACKAGES = ["faketime", "iproute2", "libtcmalloc-minimal4", "nftables", "nginx-l
 FOREVER = 10**7  # Seconds. A signal ends the load.
 WATCHERS = ("--scenario", "watchers", "--users", 54, "--room-size", 4, "--rate", 3)
 MIXED = ("--scenario", "mixed", "--users", 20, "--room-size", 6, "--rate", 10)
-BURST = ("--users", 200, "--open-loop", "--rate", 15000, "--seconds", 2, "--size", 32)
+BURST_SECONDS = 6
+BURST_SHARE = 0.05  # Of a core for each node. One swarm cannot overload nodes that have more.
+BURST = ("--users", 200, "--open-loop", "--rate", 5000, "--seconds", BURST_SECONDS, "--size", 32)
 COLUMNS = ("stretch", "fault", "node", "pairs' messages in it", "probes s", "overloaded",
            "webhook events", "pushes", *(f"{x} MiB" for x in KINDS))
 
@@ -91,7 +94,12 @@ class Soak:
         self.report_row(*["---"] * len(names))
 
     def burst(self, number: int) -> int:
-        result = self.finish(self.swarm(f"burst{number}", *BURST))
+        burst = self.swarm(f"burst{number}", *BURST)
+        with contextlib.ExitStack() as limits:
+            for node in self.cluster.nodes:
+                limits.enter_context(cpu_share(node.process.pid, BURST_SHARE))
+            time.sleep(BURST_SECONDS)
+        result = self.finish(burst)
         self.refusals.append(result["errors"].get("overloaded", 0))
         self.cluster.wait_until_whole()
         return self.refusals[-1]
