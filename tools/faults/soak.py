@@ -48,8 +48,8 @@ FOREVER = 10**7  # Seconds. A signal ends the load.
 WATCHERS = ("--scenario", "watchers", "--users", 54, "--room-size", 4, "--rate", 3)
 MIXED = ("--scenario", "mixed", "--users", 20, "--room-size", 6, "--rate", 10)
 BURST_SECONDS = 6
-BURST_SHARE = 0.05  # Of a core for each node. One swarm cannot overload nodes that have more.
-BURST = ("--users", 200, "--open-loop", "--rate", 5000, "--seconds", BURST_SECONDS, "--size", 32)
+BURST_SHARE = 0.1  # Of a core for each node. One swarm cannot overload nodes that have more.
+BURST = ("--users", 200, "--open-loop", "--rate", 8000, "--seconds", BURST_SECONDS, "--size", 32)
 COLUMNS = ("stretch", "fault", "node", "pairs' messages in it", "probes s", "overloaded",
            "webhook events", "pushes", *(f"{x} MiB" for x in KINDS))
 
