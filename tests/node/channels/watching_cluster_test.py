@@ -70,7 +70,8 @@ class ThreeNodes(Channels, ClusterApp):
 
     def test_watchers_get_the_rename_and_the_deletion_of_a_sender_in_the_history(self):
         self.check_profile_pushes(
-            lambda x: x.stream.ask("history", conversation=self.room)["history"]["messages"][-1])
+            lambda x: x.stream.ask("history", conversation=self.room,
+                                   shared=True)["history"]["messages"][-1])
 
     def test_watches_resume_after_the_leader_is_killed_and_a_ban_still_applies(self):
         eve, mal, secret = self.user(), self.user(), random_word()
