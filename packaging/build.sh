@@ -30,6 +30,6 @@ export DEB_BUILD_OPTIONS="nocheck ${DEB_BUILD_OPTIONS-}"
 (cd "$out/source" && PATH=/usr/sbin:/usr/bin:/sbin:/bin \
   dpkg-buildpackage --host-arch "$arch" --jobs="$jobs" --build=binary --no-sign --no-pre-clean)
 lintian --allow-root --fail-on error "$out"/parleyd_*.deb "$out"/*-clients_*.deb "$out"/lib*.deb
-packaging/tarball.sh "$out"
+LD_LIBRARY_PATH=$(packaging/library-path.sh) packaging/tarball.sh "$out"
 packaging/server/pack.sh "$out"
 find "$out" -maxdepth 1 -name '*.deb' -o -name '*gz' -o -name '*.whl' | sort

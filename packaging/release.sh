@@ -30,7 +30,8 @@ image() {
 }
 
 sbom() {
-  bill=$(packaging/sbom.py build-packages/source/obj-"$(uname -m)"-* --image "$image")
+  bill=$(LD_LIBRARY_PATH=$(packaging/library-path.sh) \
+    packaging/sbom.py build-packages/source/obj-"$(uname -m)"-* --image "$image")
   printf '%s\n' "$bill" >"$out/parley-$version-$(dpkg --print-architecture).cdx.json"
 }
 

@@ -21,7 +21,8 @@ loader=$(patchelf --print-interpreter "$tree/libexec/parleyd")
 cp "$loader" "$tree/bin/.parley-loader"
 libraries=$("$here/loaded-libraries.sh" "$tree"/libexec/*)
 for library in $libraries; do
-  package=$(dpkg-query --search "*${library#/usr}" | sed -n '$s/:.*//p')
+  file=$(realpath "$library")
+  package=$(dpkg-query --search "*${file#/usr}" | sed -n '$s/:.*//p')
   if [ "$package" = libc6 ]; then cp "$library" "$tree/lib/glibc"; else cp "$library" "$tree/lib"; fi
   cp "/usr/share/doc/$package/copyright" "$documents/licenses/$package"
   dpkg-query --show "$package:$arch" >>"$documents/libraries.txt"
