@@ -10,7 +10,7 @@ target_link_libraries(parley_node
 # Rows and frames are made by one thread and freed by another: an allocator that
 # is made for that. Sanitizers bring their own.
 add_library(parley_allocator INTERFACE)
-if(NOT PARLEY_SANITIZE)
+if(NOT PARLEY_SANITIZE AND NOT PARLEY_SANITIZE_THREADS)
   target_sources(parley_allocator INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/allocator.cpp)
   target_link_libraries(parley_allocator INTERFACE PkgConfig::JEMALLOC)
 endif()

@@ -3,6 +3,7 @@
 option(PARLEY_WERROR "Treat warnings as errors" ON)
 option(PARLEY_TESTS "Build tests, benchmarks and what injects faults" ON)
 option(PARLEY_SANITIZE "Build with the address and undefined behaviour sanitizers" OFF)
+option(PARLEY_SANITIZE_THREADS "Build the programs with ThreadSanitizer" OFF)
 option(PARLEY_FUZZ "Build the fuzz targets in tests/fuzz, with clang" OFF)
 
 add_compile_options(-Wall -Wextra -Wpedantic -Wnon-virtual-dtor
@@ -54,4 +55,8 @@ if(PARLEY_SANITIZE)
   add_link_options(${SANITIZERS})
 else() # For what every build tests with them; these two are half of the compiler's work.
   list(APPEND SANITIZERS -fno-sanitize=alignment,pointer-overflow)
+endif()
+if(PARLEY_SANITIZE_THREADS)
+  add_compile_options(-fsanitize=thread)
+  add_link_options(-fsanitize=thread)
 endif()
