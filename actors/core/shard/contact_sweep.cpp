@@ -11,9 +11,9 @@ contact_sweep::contact_sweep(shard_id shard)
   // nop
 }
 
-/// Half an hour after the retention sweep, so that the shard has only one of them to do.
+/// After the retention sweeps of all shards, because they end the requests that have run out.
 void contact_sweep::lead(moment now) {
-  pager_.lead(now, std::chrono::minutes{30});
+  pager_.lead(now, limits::retention_sweep_every);
 }
 
 std::vector<user_id> contact_sweep::answered(const rows& found, moment now) {

@@ -13,13 +13,13 @@ sweep_pager::sweep_pager(shard_id shard, key_range all, std::chrono::microsecond
   // nop
 }
 
-void sweep_pager::lead(moment now, std::chrono::microseconds offset) {
+void sweep_pager::lead(moment now, std::chrono::microseconds delay) {
   constexpr std::chrono::microseconds period = limits::retention_sweep_every;
   constexpr auto slot = period / shard_count;
-  auto earliest = std::chrono::microseconds{now.wall} + slot; // A new leader has other work first.
-  auto wait = (slot * shard_.value + offset + period - earliest % period) % period;
+  delay += slot; // A new leader has other work first.
+  auto past_the_hour = (std::chrono::microseconds{now.wall} + delay) % period;
   current_ = all_;
-  next_at_ = now.steady + slot + wait;
+  next_at_ = now.steady + delay + (slot * shard_.value + period - past_the_hour) % period;
 }
 
 void sweep_pager::rest() {

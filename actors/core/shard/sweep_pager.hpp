@@ -16,9 +16,9 @@ public:
   /// The tokens of its reads follow `first_token`.
   sweep_pager(shard_id shard, key_range all, std::chrono::microseconds pause, uint64_t first_token);
 
-  /// This node leads the shard from now on. Each shard begins at its own time of the hour, plus
-  /// `offset`. That is wall time, so neither restarts nor changes of leaders postpone a sweep.
-  void lead(moment now, std::chrono::microseconds offset = {});
+  /// This node leads the shard from now on. After `delay`, each shard begins at its own time of
+  /// the hour. That is wall time, so without a delay no change of leaders postpones a sweep.
+  void lead(moment now, std::chrono::microseconds delay = {});
   void rest();
 
   /// Reads the current page if it is time, and returns whether it was.
