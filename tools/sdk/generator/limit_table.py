@@ -128,6 +128,9 @@ SECTIONS = {
         Limit("totals_pause", ms(500), JS,
               "A live list asks the node for its totals at most so often."),
         Limit("list_retry_after", seconds(1), JS),
+        Limit("partial_list_pause", seconds(5), JS,
+              "A partial list asks so often whether the cluster is whole again. No push "
+              "reports that."),
         Limit("typing_lasts", seconds(6), JS + KT, "A node passes `typing` on every 2 s at most."),
         Limit("typing_pause", seconds(2), KT),
         Limit("max_window_messages", 1000, KT, "A longer window drops its far end."),
