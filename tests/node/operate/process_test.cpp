@@ -222,20 +222,13 @@ BOOST_DATA_TEST_CASE(a_damaged_file_of_rows_is_named_and_never_served,
   auto rows = largest_file(node.data_dir() / "rocksdb", file);
   flip_in_the_middle(rows);
   node.start();
-  ada.reconnect(node);
+  raw_client reader{node.port()}; // A device would be closed when its catch-up reaches the damage.
+  reader.hello();
+  reader.ask<wire::session>(wire::quiet_login{{"ada", "", ada.token()}});
   size_t read = 0;
   size_t refused = 0;
   for (seq_t seq = 1; seq <= 64; ++seq) {
-    std::optional<received> answer;
-    try {
-      answer = ada.answer(ada.say(wire::read_history{ada.with("bob"), seq, 0, 1}));
-    } catch (const timed_out& why) { // Or her inbox was about to push what is there.
-      BOOST_TEST_REQUIRE(std::string{why.what()}.ends_with("closing storage_failed"));
-      ada.reconnect(node);
-      ++refused;
-      continue;
-    }
-    auto& x = *answer;
+    auto x = reader.answer(reader.say(wire::read_history{ada.with("bob"), seq, 0, 1}));
     if (auto page = x.as<wire::history_page>()) {
       frame bytes{page->records.at(0)};
       auto found = wire::decode_server(bytes);
@@ -248,7 +241,8 @@ BOOST_DATA_TEST_CASE(a_damaged_file_of_rows_is_named_and_never_served,
   }
   BOOST_TEST(refused > 0u);
   BOOST_TEST(read > 0u);
-  BOOST_TEST(ada.history(ada.with("ada")).size() == 1u);
+  auto elsewhere = reader.ask<wire::history_page>(wire::read_history{ada.with("ada"), 1, 0, 10});
+  BOOST_TEST(elsewhere->records.size() == 1u);
   wait_until("it is logged",
              [&] { return node.log().find("event=read-failed") != std::string::npos; });
   BOOST_TEST(node.log().find(rows.filename().string()) != std::string::npos, node.log());
