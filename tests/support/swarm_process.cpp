@@ -1,5 +1,7 @@
 #include "tests/support/swarm_process.hpp"
 
+#include "tests/support/cluster_operator.hpp"
+
 namespace parley::testing {
 
 namespace {
@@ -32,11 +34,11 @@ swarm_process::swarm_process(const std::string& endpoints,
   // nop
 }
 
-void swarm_process::wait_until_loading() {
-  wait_until("the swarm is at work", [this] {
+void swarm_process::wait_until_loading(size_t seconds) {
+  wait_until("the swarm is at work", [this, seconds] {
     if (child_.ended())
       throw std::runtime_error("the swarm ended: " + child_.err());
-    return child_.err().find(" s load") != std::string::npos;
+    return count_in(child_.err(), " s load") >= seconds;
   });
 }
 

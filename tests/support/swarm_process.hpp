@@ -29,8 +29,8 @@ public:
   swarm_process(const std::string& endpoints, const std::filesystem::path& service_token,
                 std::vector<std::string> more);
 
-  /// Until messages have been flowing for a second.
-  void wait_until_loading();
+  /// Until messages have been flowing for so many seconds.
+  void wait_until_loading(size_t seconds = 1);
 
   void call_off() {
     child_.signal(SIGUSR1);

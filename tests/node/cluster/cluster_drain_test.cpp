@@ -99,13 +99,14 @@ BOOST_AUTO_TEST_CASE(a_client_goes_to_the_node_that_leads_its_mailbox) {
     ++expected[home_of(status, "bot.home." + std::to_string(i))];
   swarm_process load{nodes[1].endpoint(),
                      nodes[1].data_dir() / "service.token",
-                     {"--scenario", "idle", "--users", "24", "--tag", "home", "--seconds", "3"}};
+                     {"--scenario", "idle", "--users", "24", "--tag", "home", "--seconds", "3600"}};
   wait_until("everybody is at home", [&] {
     for (size_t i = 1; i <= nodes.size(); ++i)
       if (connections(i) != expected[i])
         return false;
     return true;
   });
+  load.call_off();
   BOOST_TEST(load.finish().clean());
 }
 
@@ -189,7 +190,7 @@ BOOST_AUTO_TEST_CASE(a_rolling_restart_under_load_moves_clients_and_loses_nothin
   wait_until("node 1 knows the others", [&] { return named_by(nodes[1], "").size() == 2; });
   swarm_process load{nodes[1].endpoint(), // The others are learned.
                      nodes[1].data_dir() / "service.token",
-                     {"--scenario", "mixed", "--users", "48", "--room-size", "6", "--seconds", "20",
+                     {"--scenario", "mixed", "--users", "48", "--room-size", "6", "--seconds", "3600",
                       "--rate", "300"}};
   load.wait_until_loading();
   for (size_t i = 1; i <= nodes.size(); ++i) {
@@ -200,6 +201,8 @@ BOOST_AUTO_TEST_CASE(a_rolling_restart_under_load_moves_clients_and_loses_nothin
     when_settled(nodes[i], {1, 2, 3});
     wait_until("the others name it", [&] { return named_by(nodes[i % 3 + 1], "").size() == 2; });
   }
+  load.wait_until_loading(10);
+  load.call_off();
   auto x = load.finish();
   for (auto fault : {"lost", "missing", "gaps", "duplicated", "reordered", "forged"})
     BOOST_TEST(x.count(fault) == 0u, x.words);
