@@ -8,7 +8,7 @@
 # WAY is how clients come: tcp, ws, wss, or json over a WebSocket.
 set -eu
 seconds=${1:-60} users=${2:-500} kills=${3:-5} way=${4:-tcp}
-bin=$(cd "$(dirname "$0")/../.." && pwd)/build/bin
+bin=${PARLEY_BIN:-$(cd "$(dirname "$0")/../.." && pwd)/build/bin}
 dir=$(mktemp -d)
 port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
 case $way in
