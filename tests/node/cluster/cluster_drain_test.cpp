@@ -190,8 +190,8 @@ BOOST_AUTO_TEST_CASE(a_rolling_restart_under_load_moves_clients_and_loses_nothin
   wait_until("node 1 knows the others", [&] { return named_by(nodes[1], "").size() == 2; });
   swarm_process load{nodes[1].endpoint(), // The others are learned.
                      nodes[1].data_dir() / "service.token",
-                     {"--scenario", "mixed", "--users", "48", "--room-size", "6", "--seconds", "3600",
-                      "--rate", "300"}};
+                     {"--scenario", "mixed", "--users", "48", "--room-size", "6", "--seconds",
+                      "3600", "--rate", "300"}};
   load.wait_until_loading();
   for (size_t i = 1; i <= nodes.size(); ++i) {
     drain(i);
