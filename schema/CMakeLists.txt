@@ -42,7 +42,8 @@ foreach(NAME parley_schema parley_schema_sanitized)
   target_include_directories(${NAME} PRIVATE ${PROJECT_BINARY_DIR})
   target_link_libraries(${NAME} PRIVATE parley_capnp CapnProto::capnp PkgConfig::SODIUM PkgConfig::LZ4)
 endforeach()
-if(PARLEY_SANITIZE) # With these two, GCC 16 needs over half an hour and 12 GB for the codecs.
+# With the checks of alignment and pointer overflow, GCC 16 needs over half an hour for the codecs.
+if(PARLEY_SANITIZE)
   target_compile_options(parley_schema PRIVATE -fno-sanitize=alignment,pointer-overflow -g0)
 endif()
 set_target_properties(parley_schema_sanitized PROPERTIES EXCLUDE_FROM_ALL ON)
