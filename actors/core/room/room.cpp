@@ -633,9 +633,18 @@ complaint room::why_shut_out(const waiting_request& x) const {
   return ec::none;
 }
 
-/// Whether all is known that the request needs; if not, its handler has asked for it.
+/// Whether all is known that the request needs; if not, its handler has asked for it. A resend
+/// needs only its first result. If it waited for other actors too, a client's resends could fill
+/// the backlog faster than it drains, and no answer would come in time.
 bool room::ready(const waiting_request& x) {
-  auto ask = [this, &x](auto& body) {
+  auto ask = [this, &x]<class Body>(const Body& body) {
+    if constexpr (std::is_same_v<Body, wire::send> || std::is_same_v<Body, wire::revise>)
+      if (state_.conversation) {
+        if (!results_.know(*x.from, body.counter))
+          return false;
+        if (!results_.will_be_new(*x.from, body.counter, body.previous))
+          return true;
+      }
     return ask_all([&](auto&&... parts) { return (is_ready(parts, x, body) && ...); });
   };
   return policies_.ready(x) && x.what.body.visit(ask);

@@ -29,6 +29,11 @@ public:
   /// Whether it is known what came of this request; reads it if not. `counter` as in is_new.
   bool know(const origin& from, uint64_t counter);
 
+  /// What is_new will return, once `know` has returned true. It answers nothing.
+  bool will_be_new(const origin& from, uint64_t counter, uint64_t previous) {
+    return check(from, counter, previous, 0).verdict == client_ids::verdict::fresh;
+  }
+
   /// Whether a request is new; answers it if not. `previous` and `digest` as in client_ids.
   bool is_new(const waiting_request& x, uint64_t counter, uint64_t previous, uint64_t digest);
 

@@ -101,6 +101,20 @@ BOOST_AUTO_TEST_CASE(a_room_does_not_wait_for_ever_for_somebody_who_cannot_be_as
   BOOST_TEST(seq_of(answer_to(words)) == 2u);
 }
 
+BOOST_AUTO_TEST_CASE(repeats_and_sends_out_of_order_do_not_wait_for_the_inbox) {
+  auto first = send("ada", plan);
+  auto seq = seq_of(ask("ada", first));
+  auto edit = change("ada", {seq, kind::edit, naming(other)});
+  auto edit_seq = seq_of(ask("ada", edit));
+  answers_checks = false;
+  BOOST_TEST(seq_of(ask("ada", first)) == seq);
+  BOOST_TEST(seq_of(ask("ada", edit)) == edit_seq);
+  auto skipped = send("ada", plan);
+  auto early = send("ada", plan);
+  early.previous = skipped.counter;
+  BOOST_TEST(refusal("ada", early) == ec::out_of_order);
+}
+
 BOOST_AUTO_TEST_CASE(a_user_is_asked_again_after_a_while_and_not_before) {
   answers_checks = false;
   say("ada", send("ada", plan));
