@@ -466,14 +466,23 @@ void owned_files::change_rows(std::vector<query> read,
     next_change();
 }
 
+/// The next change waits for this one's commit only if it could read what this one writes. Rooms
+/// and relays resend what is late. At a round trip each, repeats would keep the queue growing.
 void owned_files::next_change() {
   io_.load_unconfirmed(changes_.front().read, [this](const rows& found) {
     auto [change, then] = changes_.front().decide(found);
-    io_.commit(std::move(change), [this, then = std::move(then)] {
-      then();
+    auto advance = [this] {
       changes_.pop_front();
       if (!changes_.empty())
         next_change();
+    };
+    if (change.empty()) {
+      io_.commit(std::move(change), std::move(then));
+      return advance();
+    }
+    io_.commit(std::move(change), [then = std::move(then), advance] {
+      then();
+      advance();
     });
   });
 }

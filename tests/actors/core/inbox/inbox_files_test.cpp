@@ -93,6 +93,22 @@ struct fixture : inbox_on_disk {
 
 BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
+BOOST_AUTO_TEST_CASE(checks_and_repeated_namings_share_one_round_trip_of_the_cluster) {
+  store(plan);
+  name(plan, 2, true, 1);
+  relays.clear();
+  inbox->run_in_cluster(true);
+  holds_commits = true;
+  for (auto i = 0; i < 5; ++i) {
+    step(inbox_event{check_file{chat, plan}});
+    name(plan, 2, true, 1);
+  }
+  BOOST_TEST(rooms.empty()); // Another node may have become the leader.
+  step(committed{held, ec::none});
+  BOOST_TEST(rooms.size() == 5u);
+  BOOST_TEST(relays.size() == 5u);
+}
+
 BOOST_AUTO_TEST_CASE(pieces_go_to_the_keeper_once_the_file_is_allowed) {
   put(plan);
   put(plan, 100);
