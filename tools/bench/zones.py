@@ -8,6 +8,7 @@ sends   Times requests of clients in zone a. From 80 ms on, fails if a send take
 loss    Takes zone a away under load, once by killing its nodes and once by silencing its wires.
         Fails if the other zones lack an acknowledged message or file, or if the leaders do not
         return with the zone. The wait is the longest that a send in zone b took.
+mixed   Runs the swarm's scenario mixed, which has many files. Fails if the swarm does not drain.
 dials   Parts all zones, so that both ends of a link dial at once. Fails if they keep colliding.
 
 Needs the Debian packages iproute2, nftables, vde-switch and vde-wirefilter.
@@ -110,6 +111,14 @@ def median_ms(work: Callable[[T], object], items: Iterable[T]) -> float:
         work(item)
         times.append(time.monotonic() - began)
     return 1000 * statistics.median(times)
+
+
+def run_mixed(cluster: Cluster, _: int) -> list[dict[str, float | str]]:
+    with cluster.network.inside("a"):
+        load = result_of(*swarm(cluster.nodes("a"), "--scenario", "mixed", "--users", "20",
+                                "--room-size", "6", "--rate", "10", "--seconds", "60",
+                                "--drain-seconds", "180"))
+    return [{"p99 ms": load["latency_us"]["p99"] / 1000}]
 
 
 def time_sends(cluster: Cluster, rate: int) -> list[dict[str, float | str]]:
@@ -220,7 +229,8 @@ def print_row(cells: Iterable[float | str]) -> None:
 
 
 def main() -> None:
-    runs = {"sends": time_sends, "loss": lose_zone_twice, "dials": cross_dials}
+    runs = {"sends": time_sends, "loss": lose_zone_twice, "dials": cross_dials,
+            "mixed": run_mixed}
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("run", choices=runs)

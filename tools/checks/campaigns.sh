@@ -135,8 +135,9 @@ zones() {
     return
   fi
   tools/install-packages iproute2 nftables vde-switch vde-wirefilter
-  for run in 'sends --wires 80' 'dials --wires 200' 'loss' 'loss --wires lossy --nodes-per-zone 2' \
-    'loss --wires 30 --nodes-per-zone 3 --replicas 5' 'loss --wires 30 --follow'; do
+  for run in 'sends --wires 80' 'dials --wires 200' 'mixed --wires 200' 'loss' \
+    'loss --wires lossy --nodes-per-zone 2' 'loss --wires 30 --nodes-per-zone 3 --replicas 5' \
+    'loss --wires 30 --follow'; do
     echo "campaign: three zones, $run"
     echo "$run" | xargs tools/bench/zones.py
   done
