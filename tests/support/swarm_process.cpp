@@ -29,7 +29,7 @@ bool judged::clean() const {
 
 swarm_process::swarm_process(const std::string& endpoints,
                              const std::filesystem::path& service_token,
-                             std::vector<std::string> more)
+                             const std::vector<std::string>& more)
     : child_(command(endpoints, service_token, place_.path() / "result", more)) {
   // nop
 }

@@ -27,7 +27,7 @@ class swarm_process {
 public:
   /// `endpoints` is HOST:PORT[,HOST:PORT...]; `more` are further flags.
   swarm_process(const std::string& endpoints, const std::filesystem::path& service_token,
-                std::vector<std::string> more);
+                const std::vector<std::string>& more);
 
   /// Until messages have been flowing for so many seconds.
   void wait_until_loading(size_t seconds = 1);
