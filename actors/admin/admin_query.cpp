@@ -338,6 +338,10 @@ void admin_query_state::command(shard_id x) {
   self->send(dir_->shard(x), parley::command{});
   if (dir_->replicas.empty())
     return;
+  facts voters;
+  for (auto node : dir_->file_board.voters(x))
+    voters.emplace_back("node", node.value);
+  found_.emplace_back("voters", fact::list{voters.size()}, voters);
   ++missing_;
   detail::send_home(self, dir_->replicas[x.value], parley::command{});
 }
@@ -413,6 +417,8 @@ void admin_query_state::show_outcomes() {
     auto seq = found_.empty() ? nullptr : std::get_if<int64_t>(&found_.front().value);
     return ask_for_steps(way->conversation, seq == nullptr ? 0 : static_cast<seq_t>(*seq));
   }
+  if (inspected_)
+    found_.emplace_back("shard", inspected_->value);
   answer(std::move(found_));
 }
 

@@ -10,7 +10,7 @@ import unittest.mock
 from typing import Any
 
 from http_node import BIN, Cluster, Node
-from operating import ctl, insist, metric, send, succeed
+from operating import ctl, insist, logged, metric, send, succeed
 from webhook_receiver import wait_for
 
 
@@ -62,13 +62,14 @@ class OneNode(Case):
         self.assertEqual(metric(node, "parley_requests_stuck"), 0)
 
 
+def shard_of(hexadecimal: str) -> int:
+    return int(hexadecimal[:2], 16) >> 2
+
+
 class Clusters(Case):
     def test_a_room_names_the_shard_that_it_cannot_ask(self) -> None:
         node, *_, fourth, fifth = self.enterContext(Cluster(size=5)).nodes
         groups = insist(node, "cluster", "status")["groups"]
-
-        def shard_of(hexadecimal: str) -> int:
-            return int(hexadecimal[:2], 16) >> 2
 
         def is_doomed(hexadecimal: str) -> bool:
             return {4, 5} <= set(groups[shard_of(hexadecimal)]["wanted"])
@@ -89,6 +90,25 @@ class Clusters(Case):
         wait_for(lambda: insist(node, "inspect", "room", room).get("waits_for") == expected)
         self.assertEqual(wait_for(lambda: node.ctl("inspect", "peer", "4").get("waits_for")),
                          "node 4, which is unreachable")
+
+    def test_an_operator_finds_the_shards_that_are_down_and_their_nodes(self) -> None:
+        node, *_, fourth, fifth = self.enterContext(Cluster(size=5)).nodes
+        user = succeed(node, "GET", "/v1/me", None, node.account("ada")).json["user_id"]
+        self.assertEqual(insist(node, "inspect", "user", "ada")["shard"], shard_of(user))
+
+        def settled_voters() -> list[set[int]]:
+            groups = insist(node, "cluster", "status")["groups"][:64]
+            is_settled = all(set(x["voters"]) == set(x["wanted"]) for x in groups)
+            return [set(x["wanted"]) for x in groups] if is_settled else []
+        voters = wait_for(settled_voters)
+        doomed = [shard for shard, nodes in enumerate(voters) if {4, 5} <= nodes]
+        fourth.kill()
+        fifth.kill()
+        self.assertIn("event=shards-down", logged(node, "shards=" + ",".join(map(str, doomed))))
+        shard = insist(node, "inspect", "shard", str(doomed[0]))
+        self.assertEqual(set(shard["voters"]), voters[doomed[0]])
+        fourth.start()
+        logged(node, "shards-up")
 
 
 if __name__ == "__main__":
