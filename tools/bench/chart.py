@@ -7,6 +7,7 @@ import argparse
 import statistics
 import sys
 
+import packages
 from peer_runs import Kept
 from sheets import figure, svg_of
 
@@ -26,6 +27,7 @@ def median_rate(kept: Kept, server: str, workload: str) -> float:
 
 
 def main() -> None:
+    packages.restart_with_python_packages()
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("results")
