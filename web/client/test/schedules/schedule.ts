@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 
+import { until } from "../../../test/wait.js";
 import { lookLasts } from "../../src/limits.js";
 import { newRecoveryKey } from "../../src/sealed.js";
 import { bytesOf } from "../../src/sealed/bad_input.js";
@@ -209,6 +210,7 @@ export class Schedule {
 
   /** Some devices sleep through it. One that has missed entries which are deleted now cannot follow the log. */
   async #passTime(ms: number): Promise<void> {
+    await this.#waitForLists();
     this.#driver.now += this.#driver.now + ms < this.#lastDay ? ms : lookLasts;
     const deleted = this.#setting.service.age?.(this.#driver.now) ?? [];
     for (const conversation of this.#driver.conversations.values())
@@ -221,6 +223,13 @@ export class Schedule {
       }
     for (const device of this.#users.flatMap(x => x.devices).filter(() => !this.#dice.oneIn(3)))
       await this.#driver.run(device, { do: "upkeep", conversations: await this.#listOf(device.user) });
+  }
+
+  /** Real nodes update lists a moment later. A new device counts on that before its second look, a minute on. */
+  async #waitForLists(): Promise<void> {
+    for (const { id, members } of [this.#room, this.#chat])
+      for (const user of members)
+        await until(async () => (await this.#listOf(user)).includes(id));
   }
 
   async #listOf(user: User): Promise<string[]> {
