@@ -2,7 +2,7 @@
 
 import { execSync } from "node:child_process";
 
-import playwright, { chromium, type Browser, type BrowserContext, type BrowserType, type Page } from "playwright-core";
+import { chromium, firefox, type Browser, type BrowserContext, type Page } from "playwright-core";
 
 import { eventually } from "./wait.js";
 
@@ -26,7 +26,8 @@ export const inFirefox = process.env.PARLEY_BROWSER === "firefox";
 
 /** Playwright drives a Firefox that it has not built itself only through WebDriver BiDi. */
 function openFirefox(): Promise<Browser> {
-  return (playwright as unknown as { _bidiFirefox: BrowserType })._bidiFirefox.launch({
+  return firefox.launch({
+    channel: "moz-firefox",
     executablePath: execSync("command -v firefox-esr || command -v firefox", { encoding: "utf8" }).trim(),
     // Tests need this machine only.
     firefoxUserPrefs: { "network.dns.disabled": true },
