@@ -2,7 +2,7 @@
 
 import { execSync } from "node:child_process";
 
-import { chromium, firefox, type Browser, type BrowserContext, type Page } from "playwright-core";
+import { chromium, type Browser, type BrowserContext, type BrowserType, type Page } from "playwright-core";
 
 import { eventually } from "./wait.js";
 
@@ -24,8 +24,12 @@ const launchOptions = (program: string) => ({
 
 export const inFirefox = process.env.PARLEY_BROWSER === "firefox";
 
-/** Playwright drives a Firefox that it has not built itself only through WebDriver BiDi. */
-function openFirefox(): Promise<Browser> {
+/**
+ * Playwright drives a Firefox that it has not built itself only through WebDriver BiDi. From 1.65 on it needs the
+ * command `emulation.setMediaFeaturesOverride`, which Firefox 157 lacks, so this uses an older Playwright.
+ */
+async function openFirefox(): Promise<Browser> {
+  const { firefox } = await import("playwright-bidi") as unknown as { firefox: BrowserType };
   return firefox.launch({
     channel: "moz-firefox",
     executablePath: execSync("command -v firefox-esr || command -v firefox", { encoding: "utf8" }).trim(),
