@@ -160,9 +160,10 @@ export class Cache {
     }
     const from = !row || row.last_seq ? Infinity : Math.max(row.first_seq, row.kept_from ?? 0);
     const hasNewStay = before && row && !row.trimmed && row.first_seq > Math.max(before.first_seq, row.kept_from ?? 0);
+    const hasLostMore = (row?.kept_from ?? 0) > (before?.kept_from ?? 0); // Also of an earlier stay, below `from`.
     if (from === Infinity || hasNewStay)
       this.messages.removeBefore(id, from);
-    else if (before && from > (this.#keptFrom.get(id) ?? 1))
+    else if (before && (hasLostMore || from > (this.#keptFrom.get(id) ?? 1)))
       this.messages.change(id, (...tables) => {
         const first = this.#firstKept(tables[0], row);
         tables.forEach(all => removeBefore(all, first));

@@ -91,6 +91,12 @@ export class ConversationList {
     return this.#recent.filter(x => x.conversation === id && x.seq > seq);
   }
 
+  /** The newest seq that the device knows. After a gap, the row's head lags until the node sends the row. */
+  lastSeq(id: string): number {
+    const head = this.rows.get(id)?.head ?? 0;
+    return this.recentAfter(id, head).at(-1)?.seq ?? head;
+  }
+
   /** Shows a read mark that the node does not have yet. `cached` may lag behind the row, or be empty. */
   markRead(id: string, seq: number, cached: Message[]): void {
     const row = this.rows.get(id);

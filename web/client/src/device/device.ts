@@ -151,7 +151,7 @@ export class Device {
       throw notEncrypted(member);
     const { online } = this.session;
     const id = conversation && conversationId(this.#user, conversation);
-    const head = this.#list.rows.get(id)?.head;
+    const head = this.#list.lastSeq(id);
     const answer = await this.session.request(member as keyof Answers, fields)
       .catch((error: ParleyError) => {
         if (plainFor && error.code === "sealed_only")
