@@ -26,8 +26,8 @@ struct one_node {
   node_process node;
   std::string scheme; ///< Before its address.
 
-  judged run_swarm(const std::string& endpoint, std::vector<std::string> more) {
-    return swarm_process{endpoint, node.data_dir() / "service.token", std::move(more)}.finish();
+  judged run_swarm(const std::string& endpoint, const std::vector<std::string>& more) {
+    return swarm_process{endpoint, node.data_dir() / "service.token", more}.finish();
   }
 
   /// A short run of two pairs through a proxy that lies as `Lie` does.
@@ -43,8 +43,7 @@ struct one_node {
   judged run_and_kill(const std::string& scenario, int seconds, int times,
                       std::vector<std::string> more) {
     more.insert(more.end(), {"--scenario", scenario, "--seconds", std::to_string(seconds)});
-    swarm_process swarm{scheme + node.endpoint(), node.data_dir() / "service.token",
-                        std::move(more)};
+    swarm_process swarm{scheme + node.endpoint(), node.data_dir() / "service.token", more};
     swarm.wait_until_loading();
     for (int i = 0; i < times; ++i) {
       std::this_thread::sleep_for(1s * seconds / (times + 1)); // Any moment will do.

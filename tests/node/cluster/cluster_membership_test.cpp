@@ -37,9 +37,9 @@ std::vector<size_t> sorted(const nlohmann::json& x) {
   return result;
 }
 
-std::unique_ptr<swarm_process> swarm(cluster_process& nodes, words more) {
+std::unique_ptr<swarm_process> swarm(cluster_process& nodes, const words& more) {
   return std::make_unique<swarm_process>(nodes.endpoints(), nodes[1].data_dir() / "service.token",
-                                         std::move(more));
+                                         more);
 }
 
 void was_clean(swarm_process& load) {

@@ -37,8 +37,8 @@ struct three_nodes {
     nodes.wait_until_served();
   }
 
-  std::unique_ptr<swarm_process> swarm(std::vector<std::string> more) {
-    return std::make_unique<swarm_process>(nodes.endpoints(), service_token(), std::move(more));
+  std::unique_ptr<swarm_process> swarm(const std::vector<std::string>& more) {
+    return std::make_unique<swarm_process>(nodes.endpoints(), service_token(), more);
   }
 };
 
