@@ -414,8 +414,10 @@ void node::look_after() {
   }
   if (issuer_)
     issuer_->look_after();
-  if (cluster_)
+  if (cluster_) {
+    log_outages();
     move_clients_unless_serving();
+  }
   auto is_led_here = [this](const auto& x) { return x.leader == dir_->self.value; };
   if (cluster_
       && std::none_of(dir_->groups.begin(), dir_->groups.begin() + shard_count, is_led_here))

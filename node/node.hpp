@@ -2,6 +2,7 @@
 
 #include "actors/core/cluster/disk_watch.hpp"
 #include "actors/core/cluster/readiness.hpp"
+#include "actors/core/cluster/shard_outages.hpp"
 #include "actors/directory.hpp"
 #include "actors/storage/journal.hpp"
 #include "node/client_io.hpp"
@@ -144,6 +145,7 @@ private:
   std::string why_undecided() const;
   void look_at_disk();
   void look_at_load();
+  void log_outages();
   void move_clients_unless_serving();
   void shrink_if_full();
   status make_service_account(const std::filesystem::path& data_dir,
@@ -217,6 +219,7 @@ private:
   std::optional<std::chrono::steady_clock::time_point> move_clients_at_;
   std::chrono::milliseconds max_queue_delay_{};
   overload_log overload_log_;
+  core::shard_outages outages_;
   std::chrono::microseconds expire_audit_at_{}; ///< By the steady clock.
   uint64_t epoch_ = 0;                          ///< How often this store was started.
   bool uses_io_uring_ = false;

@@ -47,6 +47,15 @@ core::cluster_seen node::look_at_cluster() const {
   return result;
 }
 
+void node::log_outages() {
+  if (!outages_.update(look_at_cluster().leaderless, steady_time()))
+    return;
+  if (auto down = outages_.down(); !down.empty())
+    log::warn("event=shards-down shards={}", down);
+  else
+    log::info("event=shards-up");
+}
+
 std::string node::why_not_ready(bool all) const {
   auto why = why_not_serving(*dir_, *disk_);
   if (why.empty() && dir_->holds_clients)

@@ -17,7 +17,6 @@
 #include <caf/send.hpp>
 
 #include <algorithm>
-#include <bitset>
 #include <utility>
 
 namespace parley {
@@ -182,20 +181,7 @@ void controller_state::look_after() {
   carry_out(std::move(out));
   agree_on_formats();
   tell_own_info();
-  log_outages();
   self->delayed_send(self, limits::raft_announce_every, tick{});
-}
-
-void controller_state::log_outages() {
-  std::bitset<shard_count> leaderless;
-  for (size_t i = 0; i < shard_count; ++i)
-    leaderless[i] = dir_->groups[i].leader == 0;
-  if (!outages_.update(leaderless, now()))
-    return;
-  if (auto down = outages_.down(); !down.empty())
-    log::warn("event=shards-down shards={}", down);
-  else
-    log::info("event=shards-up");
 }
 
 // -- which nodes have their files --------------------------------------------------------

@@ -2,7 +2,6 @@
 
 #include "actors/core/cluster/controller.hpp"
 #include "actors/core/cluster/file_watch.hpp"
-#include "actors/core/cluster/shard_outages.hpp"
 #include "actors/directory.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -71,7 +70,6 @@ private:
   void tell_own_info();
   void hear_info(const peer_message& x);
   void judge_health();
-  void log_outages();
   void note_reluctance(node_id who, bool draining, bool unfit);
   void compare_settings();
   void agree_on_formats();
@@ -96,7 +94,6 @@ private:
   std::map<change_ticket, std::pair<node_id, change_ticket>> far_askers_; ///< At other nodes.
   change_ticket tickets_ = 0;
 
-  core::shard_outages outages_;
   core::file_watch files_;
   uint64_t recount_ = 0;       ///< Of this node's files, asked for when the leaving nodes ...
   uint64_t recount_epoch_ = 0; ///< ... of the map with this epoch were empty.

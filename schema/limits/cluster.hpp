@@ -105,6 +105,10 @@ inline constexpr auto move_clients_every = 30s;
 /// A node that has just started waits this long for all shards to have leaders. Then some will do.
 inline constexpr auto ready_with_some_after = 10s;
 
+/// A shard without a leader is logged as down after this. An election takes less, also between
+/// distant zones.
+inline constexpr auto shard_down_after = 10s;
+
 /// Shards that a node copies at a time: one is read while the other one is written.
 inline constexpr unsigned copies_at_once = 2;
 

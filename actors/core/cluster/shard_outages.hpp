@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/ids.hpp"
+#include "schema/limits/cluster.hpp"
 
 #include <array>
 #include <bitset>
@@ -15,16 +16,13 @@ class shard_outages {
 public:
   using time = std::chrono::microseconds;
 
-  /// Longer than an election, also between distant zones.
-  static constexpr std::chrono::seconds down_after{10};
-
   /// Returns whether the set of down shards has changed.
-  bool update(const std::bitset<shard_count>& leaderless, time now) {
+  bool update(const std::bitset<group_count>& leaderless, time now) {
     auto before = down_;
     for (size_t i = 0; i < shard_count; ++i) {
       auto since = leaderless_since_[i].value_or(now);
       leaderless_since_[i] = leaderless[i] ? std::optional{since} : std::nullopt;
-      down_[i] = leaderless[i] && now - since >= down_after;
+      down_[i] = leaderless[i] && now - since >= limits::shard_down_after;
     }
     return down_ != before;
   }
