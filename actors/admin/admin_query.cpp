@@ -206,6 +206,8 @@ void admin_query_state::add(const cluster_report& x) {
   if (auto preview = std::get_if<admin::preview_change>(&question_))
     return show_preview(x, preview->what);
   auto cluster = status_of(x, dir_->self);
+  if (auto given = std::get_if<admin::give_command>(&question_))
+    return add_voters(cluster.groups[std::get<shard_id>(given->to).value]);
   if (!std::holds_alternative<admin::ask_erasure>(question_))
     return answer(std::move(cluster));
   std::vector<node_id> up;
@@ -338,12 +340,19 @@ void admin_query_state::command(shard_id x) {
   self->send(dir_->shard(x), parley::command{});
   if (dir_->replicas.empty())
     return;
+  missing_ += 2;
+  detail::send_home(self, dir_->replicas[x.value], parley::command{});
+  detail::send_home(self, dir_->controller, parley::ask_cluster{});
+}
+
+/// The map stands in for a leader that this node has not heard from since it started.
+void admin_query_state::add_voters(const admin::cluster_status::group& x) {
   facts voters;
-  for (auto node : dir_->file_board.voters(x))
+  for (auto node : x.voters.empty() ? x.wanted : x.voters)
     voters.emplace_back("node", node.value);
   found_.emplace_back("voters", fact::list{voters.size()}, voters);
-  ++missing_;
-  detail::send_home(self, dir_->replicas[x.value], parley::command{});
+  if (--missing_ == 0)
+    show_outcomes();
 }
 
 void admin_query_state::command(admin::the_journal) {

@@ -89,6 +89,7 @@ private:
   void command(conversation_id x);
   void command(session_id x);
   void command(shard_id x);
+  void add_voters(const admin::cluster_status::group& x);
   void command(admin::the_journal);
   void command(node_id x);
   void command(admin::every_shard);

@@ -107,6 +107,12 @@ class Clusters(Case):
         self.assertIn("event=shards-down", logged(node, "shards=" + ",".join(map(str, doomed))))
         shard = insist(node, "inspect", "shard", str(doomed[0]))
         self.assertEqual(set(shard["voters"]), voters[doomed[0]])
+
+        node.kill()  # Its next run has never heard from that shard's leader.
+        node.start()
+        shard = insist(node, "inspect", "shard", str(doomed[0]))
+        self.assertEqual(set(shard["voters"]), voters[doomed[0]])
+        logged(node, "shards-down")
         fourth.start()
         logged(node, "shards-up")
 
