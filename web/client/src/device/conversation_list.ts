@@ -92,7 +92,7 @@ export class ConversationList {
   }
 
   /** The newest seq that the device knows. After a gap, the row's head lags until the node sends the row. */
-  lastSeq(id: string): number {
+  newestKnownSeq(id: string): number {
     const head = this.rows.get(id)?.head ?? 0;
     return this.recentAfter(id, head).at(-1)?.seq ?? head;
   }

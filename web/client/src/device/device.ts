@@ -151,7 +151,7 @@ export class Device {
       throw notEncrypted(member);
     const { online } = this.session;
     const id = conversation && conversationId(this.#user, conversation);
-    const head = this.#list.lastSeq(id);
+    const head = member === "history" ? this.#list.newestKnownSeq(id) : 0;
     const answer = await this.session.request(member as keyof Answers, fields)
       .catch((error: ParleyError) => {
         if (plainFor && error.code === "sealed_only")
