@@ -22,6 +22,9 @@ constexpr std::chrono::minutes review_read_again_after{5};
 
 constexpr auto no_list = "this node cannot open the target, and has no list: ask a founder";
 
+constexpr auto not_reviewed = "the review does not list changes of members, roles, bans, invite "
+                              "links or blocks, nor edits and recalls; they are undone too";
+
 bool covers_all(const access_review& review, const std::vector<rollback>& rollbacks) {
   return std::ranges::all_of(rollbacks, [&review](auto& x) { return covers(review, x); });
 }
@@ -176,12 +179,12 @@ facts revived_access::describe() const {
     if (x.what == review_finding::kind::erased_file && !x.later_hash.empty())
       findings.back().facts.emplace_back("sha256", to_hex(x.later_hash));
   }
-  facts gaps;
+  facts gaps{{"text", not_reviewed}};
   for (auto& x : known.gaps)
     gaps.emplace_back("text", x);
   facts all{{"moment", fact::moment{pending.back().moment}},
             {"undone", fact::list{known.findings.size()}, std::move(findings)},
-            {"unknown", fact::list{known.gaps.size()}, std::move(gaps)}};
+            {"unknown", fact::list{known.gaps.size() + 1}, std::move(gaps)}};
   if (!found)
     all.emplace_back("reading", true);
   if (std::lock_guard lock{mutex_}; !failure_.empty())

@@ -24,8 +24,10 @@ constexpr char banned_file_row = row_kinds::kind{"banned_file"}.byte;
 constexpr char settings_row = row_kinds::kind{"settings"}.byte;
 constexpr char tenant_row = row_kinds::kind{"tenant"}.byte;
 constexpr char account_row = row_kinds::kind{"account"}.byte;
+constexpr char conversation_row = row_kinds::kind{"conversation"}.byte;
 constexpr char outbox_row = row_kinds::kind{"outbox"}.byte;
-constexpr std::array reviewed_rows{banned_file_row, settings_row, tenant_row, account_row};
+constexpr std::array reviewed_rows{banned_file_row, settings_row, tenant_row, account_row,
+                                   conversation_row};
 constexpr std::string_view reviewed_kinds{reviewed_rows.data(), reviewed_rows.size()};
 
 std::string gap_after(time_us x) {
@@ -34,6 +36,16 @@ std::string gap_after(time_us x) {
 
 bool has_own_state(const stored_backup& x) {
   return x.manifest.incarnation.id == x.live;
+}
+
+review_finding deletion_of(conversation_id x) {
+  return {finding_kind::erased_messages, {}, in_hex(x) + " all"};
+}
+
+/// Returns when the conversation of this row was last deleted, or 0.
+time_us deleted_at(std::string_view row) {
+  auto x = row.empty() ? std::nullopt : record::decode<record::conversation>(row);
+  return x && x->receipt ? x->receipt->deletion : 0;
 }
 
 /// The reviewed rows of one state. It holds the changes, and reads one shard at a time.
@@ -89,7 +101,7 @@ private:
       return; // Files and accounts have rows of their own.
     std::string what;
     if (order->order.what == record::job_order::verb::delete_conversation)
-      what = in_hex(order->conversation) + " all";
+      what = deletion_of(order->conversation).name; // Release 0.5.0 has left no receipt.
     for (auto seq : order->wipe.seqs)
       what += (what.empty() ? in_hex(order->conversation) + " " : ",") + std::to_string(seq);
     for (auto user : order->wipe.users)
@@ -150,6 +162,9 @@ public:
         compare_accounts(keys::user_at_end(at.bytes()), value.bytes(), later_bytes);
       else if (at.bytes()[1] == tenant_row)
         compare_tenants(value.bytes(), later_bytes);
+      else if (at.bytes()[1] == conversation_row
+               && deleted_at(later_bytes) > deleted_at(value.bytes()))
+        out_.insert(deletion_of(keys::conversation_at_end(at.bytes())));
       else if (at == keys::settings({0}) && !later_bytes.empty())
         compare_settings(decode_settings(value.bytes()), decode_settings(later_bytes));
     }
@@ -307,7 +322,7 @@ status review_rollback(backup_target& in, const rollback& x, const restore_progr
     if (!then.erasures.contains(order))
       found.insert(finding);
   if (auto backup = later.source.path.backup_time; backup > x.moment)
-    out.gaps.push_back("the target does not show which messages were erased between "
+    out.gaps.push_back("the target does not show which single messages were erased between "
                        + in_utc(x.moment) + " and " + in_utc(backup));
   out.gaps.push_back(gap_after(later.source.manifest.time));
   return {};

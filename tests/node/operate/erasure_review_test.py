@@ -65,9 +65,11 @@ class Review(Requests):
         self.subjects = f"users/{self.ada.id}", f"conversations/{self.doomed}", "tenants/north"
         for subject in self.subjects:
             self.does(self.key, f"POST {subject}/erasure")
+        self.wait_until_erased()
+        # The review must find these erasures in this backup, and the next two in the changes.
+        self.node.ctl("--timeout", "60", "backup", "create", "--cluster")
         self.node.ctl("--timeout", "60", "erase", "message", self.room, str(seq), "--yes")
         self.node.ctl("--timeout", "60", "erase", "file", file, "--yes")
-        self.wait_until_erased()
         self.ship()
 
     def ship(self) -> int:
