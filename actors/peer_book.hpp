@@ -122,6 +122,11 @@ public:
                        [](const auto& x) { return !x.second.draining; });
   }
 
+  bool any_drains() const {
+    std::shared_lock guard{mutex_};
+    return std::ranges::any_of(infos_, [](const auto& x) { return x.second.draining; });
+  }
+
   void set_round_trip(node_id to, std::chrono::microseconds x) {
     std::unique_lock guard{mutex_};
     if (peers_.contains(to) && x.count() != 0)

@@ -164,10 +164,10 @@ facts node::describe_shipping() const {
   return result;
 }
 
-/// In a cluster the other replicas have this node's changes, and ship them.
+/// A node of a cluster waits too, because the others may be stopping as well.
 void node::wait_for_last_shipment() const {
   using namespace std::chrono;
-  if (cluster_ || !backups_)
+  if (!backups_)
     return;
   for (auto began = steady_clock::now();;
        std::this_thread::sleep_for(limits::shipment_looks_every)) {
@@ -178,6 +178,7 @@ void node::wait_for_last_shipment() const {
     if (waited >= limits::last_shipment_within)
       return log::warn("event=shipping-failed text={}",
                        "the node stops before its last changes are shipped");
+    backups_->look_after(); // This node may have become the leader of shard 0 during its drain.
   }
 }
 

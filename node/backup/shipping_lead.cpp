@@ -80,7 +80,7 @@ status shipping_lead::begin() {
 
 bool shipping_lead::is_due(uint64_t beat) const {
   auto is_in_a_hurry = !is_failing_ && dir_.backlog->bytes() > limits::backlog_hurries_from;
-  return is_starting_ || dir_.draining || is_in_a_hurry
+  return is_starting_ || dir_.draining || dir_.peers.any_drains() || is_in_a_hurry
          || std::chrono::seconds{beat - beat_} >= limits::shipment_every;
 }
 

@@ -16,7 +16,7 @@ inline constexpr auto shipment_every = 3s;
 /// An idle cluster writes an empty shipment this often, which proves that nothing has changed.
 inline constexpr auto idle_shipment_every = 300s;
 
-/// A single node that stops waits so long for its last changes to be shipped.
+/// A node that stops waits this long for its last changes to be shipped.
 inline constexpr auto last_shipment_within = 3s;
 
 /// `parleyctl status` warns of a longer lag than this.

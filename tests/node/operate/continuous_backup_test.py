@@ -142,6 +142,26 @@ class Clusters(Case):
             self.assertEqual(numbers, list(range(len(numbers))), in_utc(moment))
             self.assertGreaterEqual(len(numbers), sum(x < moment for x in chain.acknowledged))
 
+    def test_a_cluster_that_is_stopped_ships_its_last_changes(self):
+        for way in "together", "one by one":
+            self.target = self.place / way
+            with self.subTest(way), Cluster() as cluster:
+                node = cluster.nodes[0]
+                ada = node.account("ada")
+                node.account("bob")
+                begin_shipping(node, self.target)
+                send(node, ada, "@bob", text="first")
+                wait_until_shipped(node)
+                send(node, ada, "@bob", text="last")
+                for x in cluster.nodes:
+                    x.process.terminate()
+                    if way == "one by one":
+                        x.process.wait()
+                for x in cluster.nodes:
+                    x.process.wait()
+                with self.copy() as copy:
+                    self.assertEqual(texts(copy, ada, "@bob"), ["first", "last"])
+
     def test_a_burnt_site_comes_back_at_any_moment_though_clocks_differ_and_leaders_die(self):
         self.target = "s3://chat/all"
         s3 = self.enterContext(s3_store())
