@@ -32,7 +32,9 @@ std::string_view misfit(std::string_view parameter, std::string_view part) {
   if (parameter == "name" || parameter == "member")
     return unless(is_user, "@ and a name of a-z 0-9 . _ -, as in @bob");
   if (parameter == "conversation")
-    return unless(is_user || is_id, "@ and a name, as in @bob, or 32 hexadecimal digits");
+    return unless(is_user || is_id,
+                  "@ and a name, as in @bob, or 32 hexadecimal digits, or id: and "
+                  "a user's app id, or key: and a room's key");
   if (parameter == "room")
     return unless(is_id, "32 hexadecimal digits, or key: and the app's key");
   if (parameter == "device" || parameter == "link" || parameter == "scheduled")
