@@ -140,4 +140,8 @@ inline constexpr auto raft_forget_after = 3s;
 inline constexpr auto raft_prefer_after = 5s;
 inline constexpr auto raft_prefer_spread = 10s;
 
+/// After a handover whose election has failed, the next one waits this long. A node with a slow
+/// disk can lose every election, and each one interrupts the shard.
+inline constexpr auto raft_prefer_again_after = 1min;
+
 } // namespace parley::limits

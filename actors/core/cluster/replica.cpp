@@ -440,6 +440,10 @@ void replica::take_role(const raft::role& x) {
   end_hold();
   announce_at_ = {};
   put_off_handing_over();
+  if (x.leader == last_heir_)
+    last_heir_ = {};
+  else if (x.kind == raft::role_kind::leader && std::exchange(last_heir_, {}))
+    prefer_at_ = now_ + limits::raft_prefer_again_after;
   for (auto& batch : std::exchange(pending_, {}))
     refuse(batch);
   refused_.clear(); // Of another epoch, all of them.

@@ -344,6 +344,7 @@ private:
   raft::moment prefer_at_{};              ///< When the group may be handed to who shall lead it.
   node_id heir_;                          ///< Gets the group as soon as nothing is proposed.
   raft::moment heir_until_{};             ///< Then it has not come to it.
+  node_id last_heir_;                     ///< Empty once it has led.
   std::optional<raft::moment> resign_at_; ///< An unfit leader waits for its disk until then.
   bool hearsay_ = false; ///< Its role is what the leader said, not what the group knows.
   raft::moment heard_at_{};

@@ -174,7 +174,7 @@ void replica::name_heir(node_id x) {
   propose(); // The heir would never get these.
   if (!group_)
     return;
-  heir_ = x;
+  heir_ = last_heir_ = x;
   heir_until_ = now_ + election_timeout();
   hand_over();
 }

@@ -4,6 +4,7 @@
 #include "persistence/memory_store.hpp"
 #include "persistence/raft/rows.hpp"
 #include "schema/limits/backups.hpp"
+#include "schema/limits/disk.hpp"
 #include "schema/limits/engine.hpp"
 #include "schema/limits/raft.hpp"
 #include "schema/record.hpp"
@@ -43,6 +44,8 @@ struct nodes {
     raft::role role;
     bool dead = false;
     bool hangs = false; ///< Its disk does.
+    raft::moment sync_time{};
+    std::deque<std::pair<raft::moment, append>> syncing;
     bool may_lead = true;
     size_t answers = 0;                ///< To writers, and of fences.
     size_t acknowledged = 0;           ///< Those that report a commit.
@@ -133,7 +136,16 @@ struct nodes {
       messages.push_back({id, x.first, std::move(x.second)});
     if (host.hangs)
       return;
-    for (auto& x : out.appends) {
+    for (auto& x : out.appends)
+      host.syncing.emplace_back(now + host.sync_time, std::move(x));
+    finish_syncs(id);
+  }
+
+  void finish_syncs(node_id id) {
+    auto& host = hosts[id];
+    while (!host.syncing.empty() && host.syncing.front().first <= now) {
+      auto x = std::move(host.syncing.front().second);
+      host.syncing.pop_front();
       (void)host.disk.write({&x.what, 1}, store::space::free);
       replica_actions next;
       host.core->step({x.number, ec::none}, now, next);
@@ -515,6 +527,27 @@ BOOST_AUTO_TEST_CASE(an_unfit_leader_hands_over_and_gets_the_group_back_when_it_
   x.is_unfit(shall_lead, false);
   x.run(std::chrono::seconds{60});
   BOOST_TEST((x.leader() == shall_lead));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_node_too_slow_to_be_elected_gets_one_try_a_minute, three) {
+  run(std::chrono::seconds{60});
+  auto slow = leader();
+  is_unfit(slow);
+  run(std::chrono::seconds{2});
+  hosts[slow].sync_time = limits::slow_write - step; // It still counts as fit.
+  is_unfit(slow, false);
+  auto first_term = hosts[slow].role.term;
+  constexpr std::chrono::minutes watched{3};
+  for (auto until = now + watched; now < until; run(step))
+    if (leader())
+      write();
+  auto failed_elections = (hosts[slow].role.term - first_term) / 2; // Another one follows each.
+  BOOST_TEST(failed_elections >= 1u);
+  BOOST_TEST(failed_elections <= watched.count() + 1u);
+
+  hosts[slow].sync_time = {};
+  run(std::chrono::seconds{90});
+  BOOST_TEST((leader() == slow));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_leader_whose_disk_hangs_resigns_and_acknowledges_nothing, three) {
