@@ -11,7 +11,8 @@ address() {
   cmake --preset asan --log-level=WARNING
   cmake --build --preset asan --parallel "$jobs" \
     --target simulations raft_simulation recovery_simulation
-  ctest --preset asan --parallel "$jobs" -R 'simulation_test$'
+  # A life takes some twenty times longer than in the release build.
+  PARLEY_SEEDS=${PARLEY_SEEDS:-20} ctest --preset asan --parallel "$jobs" -R 'simulation_test$'
 }
 
 # ThreadSanitizer must see how CAF hands a message to another thread, so this builds Debian's
