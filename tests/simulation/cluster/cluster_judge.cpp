@@ -1,5 +1,6 @@
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/engine.hpp"
 #include "schema/record.hpp"
 #include "tests/simulation/cluster/cluster_node.hpp"
 #include "tests/simulation/cluster/cluster_world.hpp"
@@ -182,6 +183,16 @@ std::string cluster_world::judge_members() {
 /// no outbox row is left.
 std::string cluster_world::compare_disks() {
   std::string why;
+  auto has_empty_outbox = [this](shard_id of) {
+    auto is_empty = true;
+    auto& disk = node(newest_map().groups[of.value].front()).disk();
+    (void)disk.scan(keys::outbox(of),
+                    [&](std::string_view, std::string_view) { return is_empty = false; });
+    return is_empty;
+  };
+  // After a long outage, a row's next retry can be a whole backoff and its jitter away.
+  run_until(now.steady + 2 * limits::outbox_repeat_max,
+            [&] { return std::ranges::all_of(shards(), has_empty_outbox); });
   auto& map = newest_map();
   for (auto of : shards()) {
     auto rows_of = [of](cluster_node& x) {
