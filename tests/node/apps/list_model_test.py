@@ -46,6 +46,7 @@ class Life:
         self.reactions: set[tuple[str, str, int, str]] = set()
         self.copies = {x: Copy() for x in self.users}
         self.precise_changes = 0
+        self.saw_partial = False
         self.phones = {x: test.does(test.key, f"POST users/@{x}/sessions", {})["token"]
                        for x in self.users}
         self.received: dict[tuple[str, str], set[int]] = {}
@@ -99,7 +100,9 @@ class Life:
         return [x for entries in self.members.values() for x in entries if x.user == user]
 
     def get(self, user: str, path: str, query: Row) -> Any:
-        return self.test.does(self.people[user].token, f"GET {path}?{urlencode(query)}")
+        page = self.test.does(self.people[user].token, f"GET {path}?{urlencode(query)}")
+        self.saw_partial |= page.get("partial", False)
+        return page
 
     def pages(self, user: str, path: str, query: Row) -> list[Any]:
         pages = [self.get(user, path, query)]
@@ -320,14 +323,19 @@ class Life:
         return [x.history() for x in entries]
 
     def steadily(self, compare: Callable[[str, Row], None], user: str, query: Row) -> None:
-        """Repeats a failed comparison only if expiry or retention has changed the history."""
-        while True:
+        """Repeats a failed comparison only if expiry or retention has changed the history, or if
+        the node has marked its answer as partial, as it does during a slow election."""
+        def agrees() -> bool:
             before = [x.history() for x in self.list_of(user) if x.conversation in self.timed]
+            self.saw_partial = False
             try:
-                return compare(user, query)
+                compare(user, query)
             except AssertionError:
-                if self.timed_histories(user) == before:
+                if self.timed_histories(user) == before and not self.saw_partial:
                     raise
+                return False
+            return True
+        wait_for(agrees)
 
     def compare_row(self, entry: Entry, row: Row, query: Row) -> None:
         expected = entry.row()
