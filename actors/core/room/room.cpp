@@ -367,6 +367,8 @@ void room::decide_rest(const ask_rest& x) {
 }
 
 void room::on(const wipe_order& x) {
+  if (failed())
+    return; // Orders are repeated.
   if (!has_jobs())
     before_chore_ = backlog_.size();
   rare().wipes.take(x);
@@ -385,6 +387,8 @@ void room::on(const place_order& x) {
 }
 
 void room::on(const job_news& x) {
+  if (failed())
+    return; // Orders are repeated.
   last_used_ = state_.now.steady;
   if (loaded_ && (is_ending() || x.what.what != record::job_order::verb::end_conversation))
     rare().end.take(x);

@@ -181,6 +181,21 @@ BOOST_AUTO_TEST_CASE(nobody_learns_of_a_deletion_before_it_is_durable) {
   BOOST_TEST(std::get<wire::error>(answer_to(read)).code == ec::unknown_conversation);
 }
 
+BOOST_AUTO_TEST_CASE(a_room_whose_deletion_was_refused_writes_nothing_for_later_orders) {
+  rules.format = 13;
+  rules.backends = quiet = true;
+  api_keys["shop"] = scope::rooms | scope::users;
+  holds_commits = true;
+  say("shop", wire::delete_conversation{id});
+  step(committed{0, ec::retry});
+  auto before = appends;
+  job_news order;
+  order.what.what = record::job_order::verb::delete_conversation;
+  order.confirms = {id, 1, as_confirmer(id)};
+  step(room_event{order});
+  BOOST_TEST(appends == before);
+}
+
 BOOST_FIXTURE_TEST_CASE(requests_that_join_a_deletion_are_authorized_and_bounded, room_on_disk) {
   ask("ada", wire::send{{}, "bob", 1, 0, {{}, "words"}});
   rules.format = 13;
