@@ -93,17 +93,23 @@ private:
   }
 
   /// A replica on this node may lag behind the head that its room has told, most of all after a
-  /// start. Its leader is asked then. If that fails, the page shows the older message.
+  /// start. Its leader is asked then. If that fails, the page shows the older message. A room tells
+  /// a former member nothing, so there is no way to notice a lag, and the leader is always asked.
   void read_lagging() {
     batched_read queries{state_.list.absent};
     for (size_t i = 0; i < found_.size(); ++i) {
       auto& x = (*rows_)[i];
       learn_first(x.entry, found_[i].room);
       auto head = x.entry.last_visible();
-      if ((found_[i].last_seq() < head && head >= x.entry.first) || is_revised(x))
+      auto lags = found_[i].last_seq() < head && head >= x.entry.first;
+      if (lags || is_revised(x) || (state_.in_cluster && x.entry.box.left != 0))
         add_queries(i, queries);
     }
-    queries.run(io_, true, [self = shared_from_this()](bool) { self->skip_asides(); });
+    queries.run(io_, true, [self = shared_from_this()](bool) {
+      for (size_t i = 0; i < self->found_.size(); ++i)
+        learn_first((*self->rows_)[i].entry, self->found_[i].room);
+      self->skip_asides();
+    });
   }
 
   /// Replaces each last record that is not shown by the last one that is.

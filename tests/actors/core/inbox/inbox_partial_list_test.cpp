@@ -331,5 +331,37 @@ BOOST_AUTO_TEST_CASE(the_totals_are_the_sum_of_rows_that_change_while_their_page
   BOOST_TEST(found.unread == sum);
 }
 
+namespace {
+
+/// The local replica of the far room has its messages, but not the room's row yet.
+struct lagging_replica : fixture {
+  void carry(actions&& out) override {
+    for (auto& load : out.loads)
+      for (auto& x : load.queries)
+        if (!load.latest && x.range.from == keys::conversation(room_of(far_room)))
+          x = query::of_row(keys::conversation(room_of(far_room + 1)));
+    fixture::carry(std::move(out));
+  }
+};
+
+} // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_former_member_gets_kept_from_although_a_replica_lags, lagging_replica) {
+  for (auto i = 0; i < 5; ++i)
+    store(far_room);
+  record::mailbox box;
+  box.kind = wire::conversation_kind::room;
+  box.joined = 1;
+  box.left = box.version = 5;
+  write(keys::mailbox(ada, room_of(far_room)), record::encode(box));
+  record::conversation trimmed;
+  trimmed.first = 3;
+  write(keys::conversation(room_of(far_room)), record::encode(trimmed));
+  restart();
+  auto found = quiet_page({.after = {}, .which = list::all});
+  BOOST_REQUIRE(found.conversations.size() == 1u);
+  BOOST_TEST(found.conversations[0].kept_from == 3u);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
