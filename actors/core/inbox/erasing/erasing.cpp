@@ -87,6 +87,8 @@ void erasing::wipe_greetings(record::wipe what) {
 
 /// All conversations are searched: a message may name the file that this inbox has not heard of.
 void erasing::on(const wipe_order& x) {
+  if (state_.failed())
+    return; // Orders are repeated.
   state_.use();
   if (x.what->file.empty())
     return erase_title(x);

@@ -99,6 +99,16 @@ BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_rooms_that_dropped_out_of_the_list, 
   BOOST_TEST(rooms_ordered() == limits::past_conversations + 1);
 }
 
+BOOST_FIXTURE_TEST_CASE(an_inbox_that_could_not_be_read_confirms_no_erasure, erased_inbox) {
+  down = mask_of(shard_of(ada));
+  begin();
+  BOOST_REQUIRE(inbox->failed());
+  actions out;
+  record::wipe what{.by = "service", .until = wire::for_ever};
+  inbox->step(wipe_order{{room(0), 1, ada}, std::make_shared<const record::wipe>(what)}, now, out);
+  BOOST_TEST(out.appends.empty());
+}
+
 BOOST_FIXTURE_TEST_CASE(a_file_is_erased_in_a_chat_that_is_not_in_the_list_yet, erased_inbox) {
   begin();
   step(inbox_event{check_file{room(1), {}}});
