@@ -443,7 +443,7 @@ void replica::take_role(const raft::role& x) {
   if (x.leader == last_heir_)
     last_heir_ = {};
   else if (x.kind == raft::role_kind::leader && std::exchange(last_heir_, {}))
-    prefer_at_ = now_ + limits::raft_prefer_again_after;
+    prefer_at_ = std::max<raft::moment>(prefer_at_, heir_until_ + limits::raft_prefer_again_after);
   for (auto& batch : std::exchange(pending_, {}))
     refuse(batch);
   refused_.clear(); // Of another epoch, all of them.
