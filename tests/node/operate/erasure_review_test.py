@@ -18,7 +18,9 @@ from webhook_receiver import wait_for
 ERASED = {"user", "room", "tenant", "message", "file"}
 
 
-class Review(Requests):
+class Restored(Requests):
+    backs_up_the_erasures: bool
+
     @classmethod
     def setUpClass(cls) -> None:
         cls.place = cls.enterClassContext(tempfile.TemporaryDirectory())
@@ -66,8 +68,8 @@ class Review(Requests):
         for subject in self.subjects:
             self.does(self.key, f"POST {subject}/erasure")
         self.wait_until_erased()
-        # The review must find these erasures in this backup, and the next two in the changes.
-        self.node.ctl("--timeout", "60", "backup", "create", "--cluster")
+        if self.backs_up_the_erasures:  # The next two are always in the shipped changes.
+            self.node.ctl("--timeout", "60", "backup", "create", "--cluster")
         self.node.ctl("--timeout", "60", "erase", "message", self.room, str(seq), "--yes")
         self.node.ctl("--timeout", "60", "erase", "file", file, "--yes")
         self.ship()
@@ -140,12 +142,20 @@ class Review(Requests):
             wait_for(lambda x=user: self.ask(x.token, "GET me").status == 401)
         self.assert_has_ended()
 
+
+class ErasuresInTheChanges(Restored):
+    backs_up_the_erasures = False
+
     def test_erasures_stay_listed_after_revoke_until_they_are_accepted(self) -> None:
         self.revoke_and_keep_the_erasures()
         self.review("--accept")
         self.assert_has_ended()
         self.assert_all_is_back()
         self.assertTrue(self.is_key_revoked())
+
+
+class ErasuresInABackup(Restored):
+    backs_up_the_erasures = True
 
     def test_erasures_are_repeated_after_revoke_only_with_a_confirmation(self) -> None:
         self.revoke_and_keep_the_erasures()
