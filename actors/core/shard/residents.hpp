@@ -40,7 +40,7 @@ public:
     bool failed = false;
     bool fencing = false; ///< It has failed, and is gone.
     bool fenced = false;  ///< It only waits for `restart_not_before`.
-    bool watched = false; ///< A room that has got a watch_lease in this life.
+    bool watched = false; ///< A room that has got a `watch` or a watch_lease in this life.
     std::vector<Event> waiting;
   };
 

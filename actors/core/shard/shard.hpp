@@ -123,8 +123,8 @@ public:
       } else if (auto resting = std::get_if<resting_rooms>(&mail.what)) {
         take(std::move(*resting));
         continue;
-      } else if (auto lease = std::get_if<watch_lease>(&mail.what)) {
-        give(mail.to, *lease);
+      } else if (is_from_watcher(mail.what)) {
+        give(mail.to, std::move(mail.what));
         rooms_.find(mail.to)->watched = true;
         continue;
       }
@@ -567,6 +567,13 @@ private:
     actions out;
     subscriptions_.ask(std::move(x), out);
     host_.carry(std::move(out));
+  }
+
+  static bool is_from_watcher(const room_event& x) {
+    auto is_watch = [](auto& item) { return std::holds_alternative<wire::watch>(item.body); };
+    auto asked = std::get_if<requests>(&x);
+    return asked != nullptr ? std::ranges::any_of(asked->items, is_watch)
+                            : std::holds_alternative<watch_lease>(x);
   }
 
   void announce(const changed_profiles& x) {

@@ -180,6 +180,21 @@ BOOST_AUTO_TEST_CASE(mail_wakes_a_room_which_goes_when_it_has_handled_all) {
   BOOST_TEST(host.born.back() != made);
 }
 
+BOOST_AUTO_TEST_CASE(a_watched_room_hears_of_changed_profiles_before_its_first_lease) {
+  shard.follow(here, 3);
+  room_mails watch;
+  watch.items.push_back(request());
+  std::get<requests>(watch.items[0].what).items[0].body = wire::watch{room};
+  shard.forward(watch);
+  auto watched = host.born.back();
+  inbox_mails change;
+  change.items.push_back({nobody_in({0}), profile_change{user}});
+  shard.forward(change);
+  host.time.steady += 1s;
+  shard.step(tick{});
+  BOOST_TEST(watched->heard == (std::vector<std::string>{"requests", "other"}));
+}
+
 BOOST_AUTO_TEST_CASE(mail_waits_for_a_leader_but_not_for_ever) {
   ask();
   ask();
