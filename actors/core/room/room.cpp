@@ -100,7 +100,8 @@ room::rare_parts::rare_parts(room& owner)
       signals(owner.state_, owner.log_, owner.online_, rates),
       reminders(owner.state_, owner.log_, owner.reads_, owner.subjects_, rates),
       scheduled(owner.state_, owner.log_, owner.reads_, owner.checks_, owner.sends_, rates),
-      profiles(owner.state_, owner.reads_), watchers(owner.state_, owner.log_, profiles) {
+      profiles(owner.state_, owner.reads_),
+      watchers(owner.state_, owner.log_, owner.reads_, profiles) {
   // nop
 }
 

@@ -13,13 +13,15 @@ from app_backend import Stream, User, add_key, unique
 from http_node import BIN, Node
 from webhook_receiver import wait_for
 
-sys.path += [str(pathlib.Path(__file__).parents[1] / x) for x in ("dev", "tenants")]
+sys.path += [str(pathlib.Path(__file__).parents[1] / x) for x in ("dev", "operate", "tenants")]
 from data_rights import DataRights  # noqa: E402
 from dev_node import Development  # noqa: E402
+from operating import wait_until_settled  # noqa: E402
 from own_node import OwnNode, files_with  # noqa: E402
 from tenant_backend import ALL_SCOPES, Key, random_word  # noqa: E402
 
-__all__ = ["ALL_SCOPES", "Development", "Key", "OwnNode", "files_with", "random_word"]
+__all__ = ["ALL_SCOPES", "Development", "Key", "OwnNode", "files_with", "random_word",
+           "wait_until_settled"]
 
 WRITER = ("write", "reply", "react", "attach", "edit", "recall_own")
 HIDDEN = ("unknown_conversation", "not_member", "forbidden")  # The manual names no code.

@@ -3,12 +3,24 @@
 import unittest
 
 from app_backend import ClusterApp, unique
-from channel_backend import ALL_SCOPES, WRITER, Channels, Key, Watch, random_word
+from channel_backend import (ALL_SCOPES, WRITER, Channels, Key, Watch, random_word,
+                             wait_until_settled)
 from webhook_receiver import wait_for
+
+
+def pushed(stream, wanted):
+    stream.frame(lambda x: "id" not in x and wanted(x.get("people", {})))
+
+
+def pushed_name(stream, name):
+    pushed(stream, lambda x: [y["display_name"] for y in x.get("people", [])] == [name])
 
 
 class ThreeNodes(Channels, ClusterApp):
     def setUp(self):
+        wait_until_settled(self.nodes)  # A handover may cause a gap, or lose a changed profile.
+        for node in self.nodes:  # Pushes of profiles come with the disk format 14.
+            wait_for(lambda x=node: "settings" in x.insist("GET", "/v1/limits").json["features"])
         self.node, self.key = self.nodes[0], Key(self.add_key("vendor", *ALL_SCOPES))
         wait_for(lambda: self.ask(self.key, "PUT room-types/stream", {
             "roles": [{"name": "audience", "can": list(WRITER)}], "watcher_role": "audience"
@@ -45,19 +57,13 @@ class ThreeNodes(Channels, ClusterApp):
         wait_for(lambda: self.does(self.key, f"GET rooms/{self.room}").get("viewers") == 6)
 
     def check_profile_pushes(self, show_a_message):
-        def pushed(stream, wanted):
-            stream.frame(lambda x: "id" not in x and wanted(x.get("people", {})))
-
-        for node in self.nodes:  # Pushes of profiles come with the disk format 14.
-            wait_for(lambda x=node: "settings" in x.insist("GET", "/v1/limits").json["features"])
         self.write(0, "welcome")
         watches = [self.watch_at(node, x) for node in self.nodes
                    for x in (self.user().token, self.viewer(self.room))]
         sender = [show_a_message(x)["sender_id"] for x in watches][0]
         self.does(self.key, f"PUT users/{self.ada.id}", {"display_name": "Ada L."})
         for watch in watches:
-            pushed(watch.stream,
-                   lambda x: [y["display_name"] for y in x.get("people", [])] == ["Ada L."])
+            pushed_name(watch.stream, "Ada L.")
         self.does(self.key, f"DELETE users/{self.ada.id}")
         for watch in watches:
             pushed(watch.stream, lambda x: x.get("closed") == [sender])
@@ -80,6 +86,10 @@ class ThreeNodes(Channels, ClusterApp):
         self.watch_at(leader, self.user().token)
         watches = [self.watch_at(x, self.user().token) for x in others]
         banned = [self.watch_at(x, user.token) for x in others for user in (eve, mal)]
+        host = self.user()
+        self.does(self.key, f"POST rooms/{self.room}/members", {"members": [host.id]})
+        self.does(host.token, f"POST conversations/{self.room}/messages", {"text": "welcome"},
+                  Idempotency_Key=unique("message"))
         seqs = self.write(10, "before")
         self.does(self.key, f"PUT rooms/{self.room}/bans/@{eve.name}", {})
         self.kill(leader)
@@ -101,6 +111,12 @@ class ThreeNodes(Channels, ClusterApp):
             self.assertNotIn(secret, watch.all_received())
         for watch in banned[::2]:
             self.assertNotIn("after", [x.get("text") for x in watch.records()])
+
+        wait_for(lambda: all(y["leader"] in [self.nodes.index(x) + 1 for x in others]
+                             for node in others for y in node.ctl("cluster", "status")["groups"]))
+        self.does(self.key, f"PUT users/{host.id}", {"display_name": "Host"})
+        for watch in watches:  # Only the killed leader has sent them a message of this user.
+            pushed_name(watch.stream, "Host")
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/refusals.hpp"
 #include "actors/core/timeline/member_events.hpp"
+#include "actors/core/timeline/present.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/people.hpp"
 #include "schema/limits/requests.hpp"
@@ -26,6 +27,8 @@ void room_watchers::decide(const waiting_request& x, const wire::watch&) {
   if (follow_rules())
     send({});
   auto first = is_member ? 0 : std::max(room_.view_of(who).joined, room_.first());
+  if (!is_member && who.watching_since != 0)
+    follow_earlier_senders(first);
   log_.answer(x, wire::watching{room_.id, room_.head, first, is_member, viewers(),
                                 static_cast<uint32_t>(room_.members.size()),
                                 names_in(permissions, room_.can(who)), version_});
@@ -187,6 +190,27 @@ void room_watchers::send_batches(seq_t upto) {
     queued_bytes_ -= bytes;
     send(std::move(news));
   }
+}
+
+/// A renewed watch may still show messages that it got from the previous leader.
+void room_watchers::follow_earlier_senders(seq_t first) {
+  auto from = std::max(first, room_.head - std::min<seq_t>(room_.head, limits::page_rows) + 1);
+  if (from < followed_from_ && from <= room_.head)
+    follow_senders(from, std::min(room_.head, std::exchange(followed_from_, from) - 1));
+}
+
+void room_watchers::follow_senders(seq_t from, seq_t upto) {
+  query records{keys::messages(room_.id, from, upto), limits::page_rows, limits::page_bytes};
+  reads_.look_up({records}, [this, upto](const rows& found) {
+    auto last = upto;
+    for (auto& x : found.results[0]) {
+      last = keys::seq_at_end(x.key.bytes());
+      if (auto message = written(x.value))
+        room_.watched_senders.add(message->sender);
+    }
+    if (last < upto)
+      follow_senders(last + 1, upto);
+  });
 }
 
 void room_watchers::take(const changed_profiles& x) {

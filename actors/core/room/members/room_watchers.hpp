@@ -21,8 +21,8 @@ namespace parley::core {
 /// sessions ask again.
 class room_watchers {
 public:
-  room_watchers(room_state& room, room_log& log, profile_cache& profiles)
-      : room_(room), log_(log), profiles_(profiles) {}
+  room_watchers(room_state& room, room_log& log, lookups& reads, profile_cache& profiles)
+      : room_(room), log_(log), reads_(reads), profiles_(profiles) {}
 
   void decide(const waiting_request& x, const wire::watch& body);
   void renew(const watch_lease& x);
@@ -76,12 +76,15 @@ private:
   void drop_queue();
   void read_senders();
   void send_batches(seq_t upto);
+  void follow_earlier_senders(seq_t first);
+  void follow_senders(seq_t from, seq_t upto);
   void send_outdated_profiles();
   void send_profiles(const std::vector<user_id>& users);
   void send(watch_news news);
 
   room_state& room_;
   room_log& log_;
+  lookups& reads_;
   profile_cache& profiles_;
   std::map<session_id, lease> threads_; ///< By thread_address().
   rules rules_;
@@ -90,6 +93,7 @@ private:
   size_t queued_bytes_ = 0;
   bool is_reading_ = false; ///< The profiles for the next batch.
   seq_t sent_upto_ = 0;     ///< The last record that was sent, or that watchers have missed.
+  seq_t followed_from_ = UINT64_MAX; ///< The senders from here on are in `watched_senders`.
   std::chrono::microseconds next_batch_at_{};
   std::chrono::microseconds next_count_at_{};
 };
