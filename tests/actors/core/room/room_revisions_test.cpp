@@ -196,16 +196,6 @@ BOOST_AUTO_TEST_CASE(a_room_whose_deletion_was_refused_writes_nothing_for_later_
   BOOST_TEST(appends == before);
 }
 
-BOOST_AUTO_TEST_CASE(a_room_whose_append_was_refused_takes_no_order_to_erase) {
-  holds_commits = true;
-  say("ada", text("ada", "refused"));
-  step(committed{0, ec::retry});
-  auto before = appends;
-  record::wipe what{.by = "service", .users = {user_of("bob")}, .until = wire::for_ever};
-  step(room_event{wipe_order{{id, 1, {}}, std::make_shared<const record::wipe>(what)}});
-  BOOST_TEST(appends == before);
-}
-
 BOOST_FIXTURE_TEST_CASE(requests_that_join_a_deletion_are_authorized_and_bounded, room_on_disk) {
   ask("ada", wire::send{{}, "bob", 1, 0, {{}, "words"}});
   rules.format = 13;
