@@ -8,7 +8,8 @@
 #   tools/checks/upgrade.sh --parleyd FILE     one that is built already
 #
 # The other tree is kept in ~/.cache/parley-before (PARLEY_BEFORE names another
-# place), so that the next run builds only what differs.
+# place), so that the next run builds only what differs. For a release before
+# 0.6.0, set CXX=g++-12: it does not build with GCC 16.
 set -eu
 before=
 [ "${1-}" != --parleyd ] || before=$(realpath -e "${2:?names no file}")
