@@ -238,6 +238,10 @@ public:
   status get(const rocksdb::ReadOptions& options, const key& at, const visitor& visit) const {
     rocksdb::PinnableSlice value;
     auto result = db_->Get(options, family_of(at), slice(at.bytes()), &value);
+    // If a table file is not open, RocksDB returns OK and an empty value for a key that may exist
+    // (facebook/rocksdb#12443). No stored row is empty.
+    if (result.ok() && value.empty() && options.read_tier == rocksdb::kBlockCacheTier)
+      result = rocksdb::Status::Incomplete();
     if (result.ok())
       presenter{visit}(at.bytes(), view(value));
     return result.IsNotFound() ? status{} : status_of_read(result);

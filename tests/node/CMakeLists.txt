@@ -18,6 +18,10 @@ add_executable(forget-shards rescue/forget_shards.cpp)
 target_compile_options(forget-shards PRIVATE ${TEST_OPTIONS})
 target_link_libraries(forget-shards PRIVATE parley_persistence)
 
+add_executable(split-tables cluster/split_tables.cpp)
+target_compile_options(split-tables PRIVATE ${TEST_OPTIONS})
+target_link_libraries(split-tables PRIVATE RocksDB::rocksdb-shared)
+
 file(GLOB FAKETIME /usr/lib/*/faketime/libfaketimeMT.so.1)
 parley_test_program(node_tests LIBS parley_test_support parley_client PkgConfig::JWT
   DEFINES FAKETIME="${FAKETIME}" RELEASED_BOT="$<TARGET_FILE:released_bot>")
@@ -42,6 +46,7 @@ foreach(STEM ${FILES})
   parley_python_test(${STEM} LABEL process)
 endforeach()
 parley_python_test(http/api_document_test)
+add_dependencies(needs-cold_store_test split-tables)
 add_dependencies(needs-mending_test forget-shards)
 add_dependencies(needs-rescue_test forget-shards)
 add_dependencies(needs-side_by_side_test bench-floor peerload)

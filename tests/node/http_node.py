@@ -66,6 +66,14 @@ class Node:
         self.admin = f"127.0.0.1:{ports['parleyctl']}"
         self.monitoring = ports["monitoring"]
 
+    def wait_until_ready(self) -> None:
+        """Waits until all shards have a leader, and the node has the newest format."""
+        deadline = time.monotonic() + PATIENCE
+        while (self.ask("GET", "/readyz").status != 200
+               or "settings" not in self.insist("GET", "/v1/limits").json["features"]):
+            assert time.monotonic() < deadline, "the node did not become ready"
+            time.sleep(0.02)
+
     def kill(self) -> None:
         self.process.send_signal(signal.SIGKILL)
         self.process.wait()
@@ -160,8 +168,7 @@ class Cluster:
                            "--user-rate", "0", *options, program=program)
                       for i, program in enumerate(programs or [PARLEYD] * size, 1)]
         for node in self.nodes:
-            while node.operate("GET", "webhooks").status != 200:
-                time.sleep(0.02)
+            node.wait_until_ready()
 
     def __enter__(self) -> "Cluster":
         return self

@@ -81,8 +81,9 @@ function(parley_python_test STEM)
   cmake_path(GET STEM FILENAME NAME)
   set(FILE ${CMAKE_CURRENT_SOURCE_DIR}/${STEM}.py)
   set(HELPERS ${PROJECT_SOURCE_DIR}/tests/node)
-  parley_check(${NAME} COMMAND ${PYTHON} ${FILE} FILES ${FILE}
-    ENVIRONMENT PYTHONPATH=${HELPERS}:${HELPERS}/apps ${ARGN})
+  set(MODULES ${HELPERS}:${HELPERS}/apps:${HELPERS}/dev:${HELPERS}/operate:${HELPERS}/tenants)
+  parley_check(${NAME} COMMAND ${PYTHON} ${FILE} FILES ${FILE} ENVIRONMENT PYTHONPATH=${MODULES}
+    ${ARGN})
 endfunction()
 
 # parley_test_program(PROGRAM LIBS target... [DEFINES name=value...] [HOT | SANITIZED])

@@ -57,6 +57,24 @@ BOOST_AUTO_TEST_CASE(a_cached_view_has_all_rows_or_says_that_they_are_not_in_mem
   BOOST_TEST(numbers(*rows->cached_view(), all).size() == 4u);
 }
 
+BOOST_AUTO_TEST_CASE(a_cached_view_invents_no_row_for_a_table_file_that_is_not_open) {
+  options.families = shard_count; // Each has a file, and RocksDB opens only 16 at its start.
+  auto row = [](uint8_t shard, seq_t seq) { return keys::message(conversation_in(shard), seq); };
+  begin();
+  for (uint8_t shard = 0; shard < shard_count; ++shard)
+    for (seq_t seq : {1, 3})
+      BOOST_REQUIRE(write(*rows, put(row(shard, seq), seq)).ok());
+  BOOST_REQUIRE(compact(*rows).ok());
+  BOOST_REQUIRE(open().ok());
+  for (uint8_t shard = 0; shard < shard_count; ++shard)
+    for (seq_t seq : {1, 2}) {
+      std::optional<std::string> cached;
+      auto done = read_row(*rows->cached_view(), row(shard, seq), cached);
+      BOOST_TEST((done.ok() ? cached.has_value() == (seq == 1) : done.code == ec::retry));
+      BOOST_TEST(!(cached && cached->empty()));
+    }
+}
+
 BOOST_AUTO_TEST_CASE(a_later_format_that_is_only_in_the_log_is_refused) {
   begin();
   BOOST_REQUIRE(write(*rows, put(keys::format(), 77)).ok());
