@@ -41,7 +41,7 @@ void group::tick(moment now) {
   if (!out_.is_open() || installing_)
     return;
   // With a slow disk, terms would only race.
-  if (leading_ || (votes() && !out_.holds_letters())) {
+  if (leading_ || (votes() && !out_.holds_letters() && options_.may_campaign())) {
     if (elect_at_ && now >= *elect_at_) {
       library_.time_out();
       if (library_.is_candidate()) // Not while entries are being written.

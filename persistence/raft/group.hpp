@@ -72,6 +72,11 @@ public:
   /// Letters to `node` can be sent, or would only pile up.
   void connected(node_id node, bool yes);
 
+  /// Calls an election at the next tick, unless a leader is heard before.
+  void campaign() noexcept {
+    elect_at_ = now_;
+  }
+
   /// Appends `data`, an encoded effect of whole words; ends with `token` among
   /// the proposals if it was accepted. `busy`: too many are on their way.
   verdict propose(const frame& data, uint64_t token, moment now);

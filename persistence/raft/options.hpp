@@ -39,6 +39,9 @@ struct group_options {
   /// Asked before an offer to copy the rows is taken. The leader repeats its offers.
   std::function<bool()> may_copy = [] { return true; };
 
+  /// While this returns false, the replica votes but calls no election.
+  std::function<bool()> may_campaign = [] { return true; };
+
   raft::guards guards = {};
 };
 

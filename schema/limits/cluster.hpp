@@ -135,6 +135,10 @@ inline constexpr auto raft_announce_every = 1s;
 /// after this.
 inline constexpr auto raft_forget_after = 3s;
 
+/// In a new cluster, only a group's preferred leader calls an election, until no founder has
+/// connected for the first time for this long. So founders that start together need no handover.
+inline constexpr auto raft_first_election_within = 5s;
+
 /// A leader that shall not lead hands over after this, and up to the spread
 /// later, at random, so that not all do at once.
 inline constexpr auto raft_prefer_after = 5s;

@@ -18,6 +18,7 @@ replica::replica(replica_options options, const store& disk)
     wanted_.push_back(x.id);
   sources_ = wanted_;
   options_.group.may_copy = [this] { return take_turn(); };
+  options_.group.may_campaign = [this] { return may_campaign(); };
 }
 
 replica::~replica() = default;
@@ -40,6 +41,7 @@ void replica::open_group() {
     return;
   }
   caught_up_with_.reset();
+  open_election_at_ = now_ + limits::raft_first_election_within;
   if (options_.backlog)
     options_.backlog->skip_to(options_.id, found.applied);
   options_.group.seed = random_();
@@ -249,6 +251,8 @@ void replica::reachable(node_id peer, bool yes, raft::moment now, replica_action
   if (!group_)
     return;
   group_->connected(peer, yes);
+  if (yes && awaits_first_leader())
+    add_founder(peer);
   carry_out();
 }
 

@@ -252,6 +252,10 @@ private:
   bool is_wanted(node_id x) const;
   bool is_behind(node_id x) const;
   bool is_reluctant(node_id x) const;
+  bool awaits_first_leader() const;
+  bool is_preferred_leader() const;
+  bool may_campaign() const;
+  void add_founder(node_id x);
   bool can_take_over(node_id x) const;
   node_id successor() const;
   node_id heir_in_preferred_zone() const;
@@ -330,11 +334,13 @@ private:
 
   // Who shall be in the group.
   uint64_t map_epoch_ = 0;
-  std::vector<node_id> wanted_;    ///< Who shall lead it first.
-  std::set<node_id> preferred_;    ///< Those of them in the preferred zone.
-  std::vector<node_id> everybody_; ///< In the cluster.
-  std::vector<node_id> sources_;   ///< Who may have a copy, likely ones first.
-  bool elsewhere_ = false;         ///< By that map, and nothing of the group is here.
+  std::vector<node_id> wanted_;          ///< Who shall lead it first.
+  std::set<node_id> preferred_;          ///< Those of them in the preferred zone.
+  std::vector<node_id> everybody_;       ///< In the cluster.
+  std::vector<node_id> sources_;         ///< Who may have a copy, likely ones first.
+  bool elsewhere_ = false;               ///< By that map, and nothing of the group is here.
+  std::set<node_id> connected_founders_; ///< Until the group has its first leader.
+  raft::moment open_election_at_{};      ///< From then on, any founder may become the first leader.
   std::set<node_id> draining_;
   std::set<node_id> unfit_;
   uint64_t changes_ = 0;

@@ -60,6 +60,30 @@ bool replica::is_reluctant(node_id x) const {
   return draining_.contains(x) || unfit_.contains(x);
 }
 
+// -- the first election ---------------------------------------------------------------------
+
+/// The founders write the entry of term 1 themselves, and every leader adds one of its own term.
+bool replica::awaits_first_leader() const {
+  return group_->last_term() == 1 && role_.kind == raft::role_kind::unknown;
+}
+
+bool replica::is_preferred_leader() const {
+  return !wanted_.empty() && wanted_.front() == options_.group.self;
+}
+
+bool replica::may_campaign() const {
+  return now_ >= open_election_at_ || is_preferred_leader() || !awaits_first_leader();
+}
+
+/// Only the first connection counts, so that an unstable link cannot postpone the election forever.
+void replica::add_founder(node_id x) {
+  if (!connected_founders_.insert(x).second)
+    return;
+  open_election_at_ = now_ + limits::raft_first_election_within;
+  if (is_preferred_leader() && is_wanted(x))
+    group_->campaign();
+}
+
 // -- the leader -----------------------------------------------------------------------------
 
 bool replica::is_behind(node_id x) const {

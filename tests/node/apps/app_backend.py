@@ -299,8 +299,6 @@ class ClusterApp(Requests):
     def setUpClass(cls) -> None:
         cls.nodes = cls.enterClassContext(Cluster(*cls.options, size=cls.size)).nodes
         cls.node = cls.nodes[0]
-        for node in cls.nodes:
-            wait_for(lambda x=node: "apps" in x.insist("GET", "/v1/limits").json["features"])
         cls.key = cls.add_key("shop", *BACKEND)
 
     @classmethod

@@ -53,8 +53,6 @@ class Kills(Transfers):
     def test_the_export_equals_the_input_after_kills_of_tool_and_leader(self) -> None:
         nodes = self.enterContext(Cluster()).nodes
         self.node = nodes[0]
-        for node in nodes:
-            wait_for(lambda x=node: "apps" in x.insist("GET", "/v1/limits").json["features"])
         self.key = wait_for(lambda: next(filter(None, map(self.try_key, nodes)), ""))
         lines = list(ten_thousand_messages())
         self.assertEqual(sum(x["type"] == "message" for x in lines), 10_000)

@@ -528,8 +528,6 @@ class ThreeNodes(Lives, ClusterApp):
             leader.start()
 
     def test_the_list_agrees_with_the_model_across_leader_changes(self) -> None:
-        for node in self.nodes:
-            wait_for(lambda x=node: "exact_list" in x.insist("GET", "/v1/limits").json["features"])
         self.key = self.add_key("shop", *BACKEND, "configure")
         self.live(2)
 

@@ -1,18 +1,12 @@
 #!/usr/bin/env python3
 """Changed profiles reach the connections that have them, and a profile says who set its avatar."""
 import contextlib
-import pathlib
-import sys
 import unittest
 from collections.abc import Iterator
 from typing import Any
 
 from app_backend import App, ClusterApp, Requests, Stream, User, unique
 from exact_list_test import pushes
-from webhook_receiver import wait_for
-
-sys.path.append(str(pathlib.Path(__file__).parents[1] / "operate"))
-from operating import wait_until_settled  # noqa: E402
 
 FACE = "https://example.org/face.png"
 
@@ -88,9 +82,6 @@ class Changes(Followers, App):
 
 class InCluster(Followers, ClusterApp):
     def test_devices_on_all_nodes_get_a_rename(self) -> None:
-        wait_until_settled(self.nodes)  # A handover may lose a changed profile.
-        for node in self.nodes:  # It comes with the disk format 14.
-            wait_for(lambda x=node: "settings" in x.insist("GET", "/v1/limits").json["features"])
         bob = self.user()
         with contextlib.ExitStack() as stack:
             phones = [stack.enter_context(self.phone_with(bob))

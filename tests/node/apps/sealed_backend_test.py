@@ -206,7 +206,6 @@ class InCluster(ClusterApp, Devices):
     options = ("--sealed",)
 
     def test_keys_are_read_at_any_node_as_soon_as_they_are_published(self) -> None:
-        wait_for(lambda: "sealed" in self.does(self.key, "GET limits")["features"])
         asker = self.stream(self.user().token)
         self.node = self.nodes[1]
         for _ in range(10):

@@ -10,7 +10,6 @@ from move_test import LEFT_BEHIND, NUMBERS, without
 from row_kinds_test import check_store
 from tenant_tools import OF_ALL_TENANTS, OF_ONE_TENANT, Tenants
 from transfer_tools import SCOPES, Line, Transfers, direct, member, message, room, user
-from webhook_receiver import wait_for
 
 CLASS = {"roles": [{"name": "teacher", "can": ["write", "pin", "see_members"], "rank": 30},
                    {"name": "member", "can": ["write", "attach"]}], "hide_member_events": True}
@@ -227,7 +226,6 @@ class OneNode(Moves):
 
 class ThreeNodes(ClusterApp, Moves):
     def test_rooms_of_all_shards_take_the_type_that_the_import_has_just_made(self) -> None:
-        wait_for(lambda: "policy" in self.does(self.key, "GET limits")["features"])
         self.key = self.add_key("shop", *OF_ALL_TENANTS)
         lines = [*POLICY, user("id:7", rights="pupil")]
         for key in "abcdefgh":

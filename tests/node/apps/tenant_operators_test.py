@@ -144,7 +144,6 @@ class OneNode(App, Lists):
 
 class ThreeNodes(ClusterApp, Lists):
     def test_every_node_lists_a_tenant(self) -> None:
-        wait_for(lambda: "policy" in self.does(self.key, "GET limits")["features"])
         key = self.at_leader(lambda _: self.bound_key("north", "users", service="office"))
         names = [self.does(key, f"PUT users/id:{x}", {})["name"] for x in range(9)]
         for self.node in self.nodes:

@@ -2,26 +2,20 @@
 import contextlib
 import json
 import os
-import pathlib
 import subprocess
-import sys
 from typing import Any
 
 from websockets.exceptions import ConnectionClosed
 
 from app_backend import Stream, User, add_key, unique
+from data_rights import DataRights
+from dev_node import Development
 from http_node import BIN, Node
+from own_node import OwnNode, files_with
+from tenant_backend import ALL_SCOPES, Key, random_word
 from webhook_receiver import wait_for
 
-sys.path += [str(pathlib.Path(__file__).parents[1] / x) for x in ("dev", "operate", "tenants")]
-from data_rights import DataRights  # noqa: E402
-from dev_node import Development  # noqa: E402
-from operating import wait_until_settled  # noqa: E402
-from own_node import OwnNode, files_with  # noqa: E402
-from tenant_backend import ALL_SCOPES, Key, random_word  # noqa: E402
-
-__all__ = ["ALL_SCOPES", "Development", "Key", "OwnNode", "files_with", "random_word",
-           "wait_until_settled"]
+__all__ = ["ALL_SCOPES", "Development", "Key", "OwnNode", "files_with", "random_word"]
 
 WRITER = ("write", "reply", "react", "attach", "edit", "recall_own")
 HIDDEN = ("unknown_conversation", "not_member", "forbidden")  # The manual names no code.

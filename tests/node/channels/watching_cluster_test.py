@@ -3,8 +3,7 @@
 import unittest
 
 from app_backend import ClusterApp, unique
-from channel_backend import (ALL_SCOPES, WRITER, Channels, Key, Watch, random_word,
-                             wait_until_settled)
+from channel_backend import ALL_SCOPES, WRITER, Channels, Key, Watch, random_word
 from webhook_receiver import wait_for
 
 
@@ -18,9 +17,6 @@ def pushed_name(stream, name):
 
 class ThreeNodes(Channels, ClusterApp):
     def setUp(self):
-        wait_until_settled(self.nodes)  # A handover may cause a gap, or lose a changed profile.
-        for node in self.nodes:  # Pushes of profiles come with the disk format 14.
-            wait_for(lambda x=node: "settings" in x.insist("GET", "/v1/limits").json["features"])
         self.node, self.key = self.nodes[0], Key(self.add_key("vendor", *ALL_SCOPES))
         wait_for(lambda: self.ask(self.key, "PUT room-types/stream", {
             "roles": [{"name": "audience", "can": list(WRITER)}], "watcher_role": "audience"

@@ -87,13 +87,7 @@ BOOST_AUTO_TEST_CASE(a_client_is_told_of_the_other_nodes_and_of_the_leader_of_it
 
 BOOST_AUTO_TEST_CASE(a_client_goes_to_the_node_that_leads_its_mailbox) {
   wait_until("node 1 knows the others", [&] { return named_by(nodes[1], "").size() == 2; });
-  nlohmann::json status;
-  auto leaders_stay = [&] {
-    status = cluster_status(nodes[1]);
-    return std::all_of(status["groups"].begin(), status["groups"].end(),
-                       [](auto& x) { return x["leader"] == x["wanted"][0]; });
-  };
-  wait_until("leaders are where they shall be", leaders_stay, std::chrono::seconds{60});
+  auto status = when_settled(nodes[1], {1, 2, 3});
   std::map<size_t, uint64_t> expected;
   for (size_t i = 0; i < 24; ++i)
     ++expected[home_of(status, "bot.home." + std::to_string(i))];

@@ -79,7 +79,6 @@ class Apply(Requests):
     def test_any_node_of_a_cluster_takes_it(self):
         nodes = self.enterContext(Cluster()).nodes
         for self.node, count in zip(nodes, (9, 0, 0)):
-            wait_for(lambda: "policy" in self.does("", "GET limits")["features"])
             self.assertEqual(len(self.apply()), count)
 
     def test_new_secrets_replace_the_old_ones(self):

@@ -8,7 +8,7 @@ import unittest
 from app_backend import Stream
 from disk_files import files_below
 from http_node import Cluster
-from operating import (ctl, ctl_at_terminal, data_of, insist, send, succeed, wait_until_settled)
+from operating import ctl, ctl_at_terminal, data_of, insist, send, succeed
 from webhook_receiver import wait_for
 
 
@@ -17,11 +17,12 @@ class ThreeNodes(unittest.TestCase):
     def setUpClass(cls):
         cls.cluster = cls.enterClassContext(Cluster())
         cls.nodes = cls.cluster.nodes
-        wait_until_settled(cls.nodes)
         cls.ada, cls.bob = cls.nodes[0].account("ada"), cls.nodes[0].account("bob")
 
     def setUp(self):
-        wait_until_settled(self.nodes)
+        for node in self.nodes:  # An earlier test may have suspended a node, which lost its groups.
+            wait_for(lambda x=node: all(y["leader"] == y["wanted"][0]
+                                        for y in x.ctl("cluster", "status")["groups"]))
 
     def room(self, title="tea"):
         return succeed(self.nodes[0], "POST", "/v1/rooms", {"title": title, "members": ["bob"]},

@@ -9,7 +9,7 @@ import unittest
 from disk_files import files_below
 from http_node import PARLEYD, Cluster, Node
 from operating import (ctl, data_of, download, key_file, metric, request, run, send, send_file,
-                       succeed, upload, wait_until_settled)
+                       succeed, upload)
 from s3_stores import Double, s3_store
 from webhook_receiver import wait_for
 
@@ -42,7 +42,6 @@ class InACluster(Case):
     def test_a_file_outlives_the_only_disk_that_had_it_and_comes_back_from_a_backup(self):
         options = (*self.s3.options, "--files-key", key_file(self.place))
         nodes = self.enterContext(Cluster(*options, *IN_S3)).nodes
-        wait_until_settled(nodes)
         ada, bob, _ = (nodes[0].account(x) for x in ("ada", "bob", "eve"))
         content = b"a plain beginning" + random.randbytes(9 << 20)
         seq = send_file(nodes[0], ada, "@bob", content)

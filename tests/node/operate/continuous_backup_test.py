@@ -18,7 +18,7 @@ import unittest
 
 from http_node import BIN, PARLEYD, Cluster, Node
 from operating import (PARLEYCTL, Chain, data_of, download, history, insist, key_file, logged,
-                       metric, run, send, send_file, succeed, wait_until_settled)
+                       metric, run, send, send_file, succeed)
 from s3_stores import Double, s3_store
 from webhook_receiver import wait_for
 
@@ -169,7 +169,6 @@ class Clusters(Case):
         clocks = (50, 0, 0, -40, 0) if LONG else (50, 0, 0)  # Beyond a minute they would not lead.
         programs = tuple(self.with_clock(x) if x else PARLEYD for x in clocks)
         with Cluster(*self.options, size=len(clocks), programs=programs) as old:
-            wait_until_settled(old.nodes)
             lead = old.nodes[old.nodes[0].ctl("cluster", "status")["groups"][0]["leader"] - 1]
             others = [x for x in old.nodes if x is not lead]
             chains = [Chain(node, f"writer{i}") for i, node in enumerate(others)]

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from app_backend import App, ClusterApp, Requests, Stream, unique
-from operating import ctl, data_of, insist, succeed, wait_until_settled
+from operating import ctl, data_of, insist, succeed
 from webhook_receiver import wait_for
 
 QUICK = ("--every", "0.1")
@@ -141,7 +141,6 @@ class ThreeNodes(ClusterApp, Looking):
     options = ("--io-threads", "2")
 
     def test_each_reference_is_unique_and_inspect_takes_it_at_another_node(self) -> None:
-        wait_until_settled(self.nodes)
         ada, bob = self.node.account("ada"), self.node.account("bob")
         self.stream(bob)
         for node in self.nodes * 4:

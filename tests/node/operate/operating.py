@@ -55,14 +55,6 @@ def insist(node, *words):
     return wait_for(attempt)[0]
 
 
-def wait_until_settled(nodes):
-    """Waits until all nodes have the newest format, and see each group led by its first choice."""
-    for node in nodes:
-        wait_for(lambda x=node: "apps" in x.insist("GET", "/v1/limits").json["features"])
-        wait_for(lambda x=node: all(y["leader"] == y["wanted"][0]
-                                    for y in x.ctl("cluster", "status")["groups"]))
-
-
 def key_file(place):
     path = pathlib.Path(place, secrets.token_hex(4) + ".key")
     path.touch(0o600)

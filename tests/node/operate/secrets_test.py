@@ -14,7 +14,7 @@ from websockets.exceptions import ConnectionClosed
 from app_backend import LONG, Stream, add_key
 from http_node import Node
 from operating import (PARLEYCTL, Chain, ctl, data_of, history, insist, key_file, logged, request,
-                       run, start_again, succeed, wait_until_settled)
+                       run, start_again, succeed)
 from ports import free_port
 from s3_stores import s3_store
 from webhook_receiver import wait_for
@@ -116,7 +116,7 @@ class Case(unittest.TestCase):
     def cluster(self, size: int) -> list[Node]:
         nodes = [self.member(i + 1, size, OLD) for i in range(size)]
         for node in nodes:
-            insist(node, "operator", "list")
+            node.wait_until_ready()
         return nodes
 
     def load(self, node: Node) -> Chain:
@@ -136,7 +136,6 @@ class Case(unittest.TestCase):
 class InACluster(Case):
     def test_a_node_that_starts_with_a_new_key_waits_for_the_others(self) -> None:
         nodes = self.cluster(3)
-        wait_until_settled(nodes)
         for node in nodes:
             node.kill()
         give([node], NEW, OLD)
@@ -195,7 +194,6 @@ class InACluster(Case):
     def test_files_may_change_in_any_order_and_a_later_node_needs_only_the_new_keys(self) -> None:
         nodes = self.cluster(4)
         first, last = nodes[0], nodes[-1]
-        wait_until_settled(nodes)
         ada, bob = last.account("ada"), last.account("bob")
         identity, old_token, sent = deployment(last), service(last), send_once(last, ada)
         insist(last, "backup", "schedule", self.target, "--every", "6h", "--continuous")

@@ -10,7 +10,7 @@ import unittest.mock
 
 from http_node import BIN, Cluster, Node
 from operating import (Chain, ctl, data_of, download, key_file, logged, metric, request, run, send,
-                       send_file, wait_until_settled)
+                       send_file)
 from ports import free_port
 from webhook_receiver import wait_for
 
@@ -60,7 +60,6 @@ class Settings(Case):
         files = ("--files", str(self.place / "files"), "--file-cache", "0")
         nodes = self.enterContext(Cluster(*files)).nodes
         *others, odd = nodes
-        wait_until_settled(nodes)
         shared = odd.options[:-len(files)]
         restart(odd, *shared, "--files", str(self.place / "typo"), "--search")
         self.wait_until_it_leads_nothing(odd, others)

@@ -11,7 +11,7 @@ import unittest
 
 from http_node import PARLEYD, Cluster, Node
 from operating import (PARLEYCTL, Chain, command_for, ctl, data_of, download, history, key_file,
-                       logged, metric, run, send, send_file, wait_until_settled)
+                       logged, metric, run, send, send_file)
 from ports import free_port
 from s3_stores import Double, s3_store
 from webhook_receiver import wait_for
@@ -47,7 +47,6 @@ class Clusters(Case):
         s3 = self.enterContext(s3_store())
         options = (*s3.options, "--backup-key", key_file(self.place))
         with Cluster(*options, size=7 if LONG else 4) as old:
-            wait_until_settled(old.nodes)
             chains = [Chain(node, f"writer{i}.{j}") for i, node in enumerate(old.nodes)
                       for j in range(2 if LONG else 1)]
             for chain in chains:
@@ -72,7 +71,6 @@ class Clusters(Case):
 
     def test_a_backup_begins_again_when_a_node_dies_during_it(self):
         nodes = self.enterContext(Cluster()).nodes
-        wait_until_settled(nodes)
         chain = Chain(nodes[0], "writer")
         content = random.randbytes(3 << 20)
         for number in range(4):

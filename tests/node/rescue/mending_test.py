@@ -212,7 +212,7 @@ class RandomHistories(Rescues):
         self.found_alone()
         dice, disks = random.Random(seed), []
         for moment in range(3):
-            operating.wait_until_settled([self.node])
+            self.node.wait_until_ready()
             site = Site(self.node, self.key, (*USERS, SHY, LEAVER))
             site.get(SHY, "me/privacy", "PATCH", {"write": "contacts"})
             steps = Steps(site, (seed, moment), (*USERS, LEAVER))

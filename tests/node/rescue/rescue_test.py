@@ -26,7 +26,6 @@ class LastChain(operating.Chain):
 class Clusters(Rescues):
     def test_one_node_of_three_founds_a_cluster_while_an_old_node_returns(self) -> None:
         old = self.enterContext(Cluster()).nodes
-        operating.wait_until_settled(old)
         target, survivor = self.place / "backups", operating.data_of(old[2])
         operating.insist(old[0], "backup", "schedule", str(target), "--every", "6h", "--continuous")
         chain = operating.Chain(old[0], "ada")
@@ -72,7 +71,6 @@ class Clusters(Rescues):
     @unittest.skipUnless(LONG, "it is a campaign")
     def test_three_disks_of_five_that_died_under_load_need_no_target(self) -> None:
         old = self.enterContext(Cluster(size=5)).nodes
-        operating.wait_until_settled(old)
         chain = LastChain(old[0], "ada")
         chain.wait_for_more(30)
         for node in old:

@@ -5,18 +5,14 @@ import os
 import pathlib
 import shutil
 import subprocess
-import sys
 import tempfile
 from collections.abc import Iterable
 from typing import Any
 
+import operating
 from http_node import BIN, Node
 from ports import free_port
-from webhook_receiver import wait_for
-
-sys.path += [str(pathlib.Path(__file__).parents[1] / x) for x in ("operate", "tenants")]
-import operating  # noqa: E402
-from tenant_backend import ALL_SCOPES, Key, Tenants  # noqa: E402
+from tenant_backend import ALL_SCOPES, Key, Tenants
 
 Path = pathlib.Path
 
@@ -52,7 +48,7 @@ class Rescues(Tenants):
         self.cluster = ("--node", "1", "--nodes", f"1=127.0.0.1:{free_port()}",
                         "--cluster-key", operating.key_file(self.place), *options)
         self.node = self.enterContext(Node("--user-rate", "0", *self.cluster))
-        wait_for(lambda: "policy" in self.node.insist("GET", "/v1/limits").json["features"])
+        self.node.wait_until_ready()
         scopes = [x for scope in ALL_SCOPES for x in ("--scope", scope)]
         self.key = Key(operating.insist(self.node, "key", "add", "shop", "all", *scopes)["key"])
 

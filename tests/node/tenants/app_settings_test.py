@@ -232,7 +232,6 @@ class InTheSetupFile(Settings):
 class InACluster(Tenants, ClusterApp):
     def test_all_nodes_follow_the_settings_also_while_one_is_down(self):
         self.key = Key(self.add_key("vendor", *ALL_SCOPES))
-        wait_for(lambda: "settings" in self.does("", "GET limits")["features"])
         ada, others = self.user(), [self.user() for _ in range(12)]
         for other in others:
             self.send(ada.token, f"@{other.name}", "earlier words")

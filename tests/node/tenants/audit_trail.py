@@ -1,18 +1,15 @@
 """What the tests of the audit trail, of deactivation and of expiring keys have in common."""
 import os
 import pathlib
-import sys
 import tempfile
 import urllib.parse
 from typing import Any
 
 from app_backend import add_key
+from dev_node import Development, DevNode
 from http_node import Node
+from operating import command_for, ctl, data_of, insist, key_file, run
 from tenant_backend import ALL_SCOPES, Key, Tenants
-
-sys.path += [str(pathlib.Path(__file__).parents[1] / x) for x in ("dev", "operate")]
-from dev_node import Development, DevNode  # noqa: E402
-from operating import command_for, ctl, data_of, insist, key_file, run  # noqa: E402
 
 __all__ = ["Development", "DevNode", "command_for", "ctl", "data_of", "insist", "key_file", "run"]
 

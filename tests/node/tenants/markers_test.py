@@ -316,8 +316,6 @@ class OnThreeNodes(Story, ClusterApp):
     options = OPTIONS
 
     def test_the_export_has_all_that_the_erasure_removes(self) -> None:
-        for node in self.nodes:
-            wait_for(lambda x=node: "erasure" in x.insist("GET", "/v1/limits").json["features"])
         self.key = Key(self.add_key("vendor", *ALL_SCOPES))
         self.check_export_and_erasure(*self.nodes)
 

@@ -192,7 +192,6 @@ class Erasure(OwnNode):
 
 class ErasureInACluster(Tenants, ClusterApp):
     def test_it_waits_for_a_node_that_is_down(self):
-        wait_for(lambda: "lifecycle" in self.does("", "GET limits")["features"])
         self.key = Key(self.add_key("vendor", *ALL_SCOPES))
         desk, word, away = self.tenant(), random_word(), self.nodes[2]
         ada, bob, room = person_with(self, desk, word)
@@ -215,7 +214,6 @@ class ErasureWithALostNode(Tenants, ClusterApp):
     size = 4
 
     def test_it_ends_when_the_node_is_removed(self):
-        wait_for(lambda: "lifecycle" in self.does("", "GET limits")["features"])
         self.key = Key(self.add_key("vendor", *ALL_SCOPES))
         desk, word = self.tenant(), random_word()
         *others, lost = self.nodes

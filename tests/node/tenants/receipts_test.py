@@ -229,8 +229,6 @@ class Receipts(Desk, OwnNode):
 
 class InACluster(Desk, ClusterApp):
     def test_erasures_wait_for_a_node_that_is_down_and_the_operator_sees_them(self) -> None:
-        for node in self.nodes:
-            wait_for(lambda x=node: "erasure" in x.insist("GET", "/v1/limits").json["features"])
         self.key = Key(self.add_key("vendor", *ALL_SCOPES))
         *others, away = self.nodes
         self.begin()

@@ -10,8 +10,6 @@ from webhook_receiver import wait_for
 class ThreeNodes(Tenants, ClusterApp):
     def test_types_words_suspensions_and_deletions_hold_at_all_nodes(self) -> None:
         first, *others = self.nodes
-        for self.node in self.nodes:
-            wait_for(lambda: "policy" in self.does("", "GET limits")["features"])
         self.node, self.key = first, Key(self.add_key("vendor", *ALL_SCOPES))
         north, south = self.tenant(), self.tenant()
         kind = self.room_type(member=["write", "react"])

@@ -173,7 +173,6 @@ class Quotas(OwnNode):
 
 class UsageInACluster(Tenants, ClusterApp):
     def test_it_is_exact_after_a_change_of_leaders(self):
-        wait_for(lambda: "lifecycle" in self.does("", "GET limits")["features"])
         self.key = Key(self.add_key("vendor", *ALL_SCOPES))
         desk = self.tenant()
         users = [self.user_in(desk) for _ in range(6)]

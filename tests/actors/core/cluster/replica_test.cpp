@@ -80,8 +80,14 @@ struct nodes {
     start({1});
   }
 
-  void start(node_id id) {
+  /// A new cluster, of which no node has started.
+  explicit nodes(cluster_map founded) : map(std::move(founded)), rows(0) {
+    // nop
+  }
+
+  void start(node_id id, raft::configuration founders = {}) {
     replica_options x;
+    x.group.founders = std::move(founders);
     x.id = shard;
     x.group.self = id;
     x.writer = {id.value};
@@ -395,6 +401,69 @@ BOOST_FIXTURE_TEST_CASE(a_droppable_write_waits_for_another_entry_until_the_next
   BOOST_TEST((leading().answers == 0u && rows_at(leader()) == rows));
   run(step);
   BOOST_TEST((leading().answers == 1u && rows_at(leader()) == rows + 1));
+}
+
+struct founders : nodes {
+  founders()
+      : nodes(found({{{1}, {"host", 1}, {}, 1, false},
+                     {{2}, {"host", 2}, {}, 2, false},
+                     {{3}, {"host", 3}, {}, 3, false}},
+                    3)) {
+    // nop
+  }
+
+  /// Starts the founder that has this rank in the group, and connects it to the others.
+  void arrive(size_t rank) {
+    start(ranked[rank], three_voters);
+    run(step);
+    for (auto& [other, host] : hosts)
+      if (other != ranked[rank]) {
+        connect(ranked[rank], other);
+        connect(other, ranked[rank]);
+      }
+  }
+
+  void connect(node_id at, node_id to, bool yes = true) {
+    replica_actions out;
+    hosts[at].core->reachable(to, yes, now, out);
+    carry_out(at, std::move(out));
+  }
+
+  std::vector<node_id> ranked = map.groups[shard.value];
+};
+
+BOOST_FIXTURE_TEST_CASE(the_preferred_founder_leads_first_although_it_starts_last, founders) {
+  arrive(2);
+  run(std::chrono::seconds{30});
+  arrive(1);
+  run(std::chrono::seconds{4});
+  arrive(0);
+  run(2 * step);
+  BOOST_TEST((leader() == ranked[0]));
+  BOOST_TEST(led[ranked[1]] + led[ranked[2]] == 0u);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_others_elect_a_leader_without_it_also_over_an_unstable_link, founders) {
+  arrive(1);
+  arrive(2);
+  for (int second = 0; second < 7; ++second) {
+    for (bool yes : {false, true}) {
+      connect(ranked[1], ranked[2], yes);
+      connect(ranked[2], ranked[1], yes);
+    }
+    run(std::chrono::seconds{1});
+  }
+  BOOST_TEST((leader() == ranked[1] || leader() == ranked[2]));
+}
+
+BOOST_FIXTURE_TEST_CASE(the_first_leader_is_replaced_as_quickly_as_any_other, founders) {
+  for (size_t rank : {0, 1, 2})
+    arrive(rank);
+  run(3 * step);
+  BOOST_REQUIRE((leader() == ranked[0]));
+  hosts[ranked[0]].dead = true;
+  run(std::chrono::seconds{3});
+  BOOST_TEST((leader() == ranked[1] || leader() == ranked[2]));
 }
 
 BOOST_AUTO_TEST_CASE(who_was_alone_leads_at_once_and_keeps_its_rows) {
