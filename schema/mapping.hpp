@@ -2,6 +2,7 @@
 
 #include "schema/capnp_frame.hpp"
 #include "schema/keys.hpp"
+#include "schema/one_of.hpp"
 
 #include <array>
 #include <bitset>
@@ -194,6 +195,15 @@ consteval size_t find_alternative() {
 
 template <class T, class Variant>
 inline constexpr size_t index_of = find_alternative<T, Variant>();
+
+/// The caller has checked the index. A large variant is a one_of, which compiles faster.
+template <size_t Index, class Variant>
+const auto& alternative(const Variant& x) {
+  if constexpr (is_a<Variant, one_of>)
+    return x.template unchecked_get<Index>();
+  else
+    return *std::get_if<Index>(&x);
+}
 
 /// Stands for a member of a union that this build does not know.
 template <class Unknown, class Variant, class Which>

@@ -77,6 +77,25 @@ struct one_of<std::variant<Ts...>> : std::variant<Ts...> {
     // nop
   }
 
+  /// Hides std::variant's `emplace`, which inlines the destructors of all alternatives.
+  template <class T, class... Arguments>
+  T& emplace(Arguments&&... xs) {
+    auto x = T(std::forward<Arguments>(xs)...);
+    replace({index_of<T>, &x});
+    return *std::launder(static_cast<T*>(value()));
+  }
+
+  template <size_t Index>
+  auto& emplace() {
+    return emplace<std::variant_alternative_t<Index, variant>>();
+  }
+
+  /// The caller has checked index().
+  template <size_t Index>
+  const auto& unchecked_get() const noexcept {
+    return *std::launder(static_cast<const std::variant_alternative_t<Index, variant>*>(value()));
+  }
+
   /// Calls `f` with the value. It must return the same type for all alternatives.
   template <class F>
   decltype(auto) visit(F&& f) {
@@ -98,6 +117,9 @@ private:
 
   /// Overwrites a variant that owns nothing: a new one, or one that was destroyed.
   void begin_with(moved_value x) noexcept;
+
+  /// `x` must not be a part of the present value.
+  void replace(moved_value x) noexcept;
 
   /// Every alternative lies at the start of the variant. `hold` checks that.
   void* value() const noexcept {
@@ -139,6 +161,12 @@ void one_of<std::variant<Ts...>>::begin_with(moved_value x) noexcept {
 }
 
 template <class... Ts>
+void one_of<std::variant<Ts...>>::replace(moved_value x) noexcept {
+  this->~variant();
+  begin_with(x);
+}
+
+template <class... Ts>
 one_of<std::variant<Ts...>>::one_of(moved_value x) noexcept {
   begin_with(x);
 }
@@ -158,8 +186,7 @@ one_of<std::variant<Ts...>>::one_of(const one_of& x)
 template <class... Ts>
 auto one_of<std::variant<Ts...>>::operator=(one_of&& x) noexcept -> one_of& {
   one_of taken{std::move(x)}; // It may be this one, or a part of it.
-  this->~variant();
-  begin_with({taken.index(), taken.value()});
+  replace({taken.index(), taken.value()});
   return *this;
 }
 

@@ -128,10 +128,10 @@ void print_frame(const node& x, std::ostream& out) {
       continue;
     auto index = std::to_string(*y->which);
     auto value = y->notes.has("member") ? y->member() : "x";
-    cases +=
-      {"    case " + index + ": { [[maybe_unused]] auto& x = std::get<" + index + ">(body);\n",
-       "    case " + index + ": { [[maybe_unused]] auto& x = body.template emplace<" + index
-         + ">();\n"};
+    cases += {"    case " + index + ": { [[maybe_unused]] auto& x = body.template unchecked_get<"
+                + index + ">();\n",
+              "    case " + index + ": { [[maybe_unused]] auto& x = body.template emplace<" + index
+                + ">();\n"};
     if (is_object(*y))
       cases += calls_of_struct(*y->of, value);
     else if (y->type != kind::nothing)

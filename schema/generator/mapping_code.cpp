@@ -81,8 +81,8 @@ void print_variant(const node& x, bodies& out) {
     out.get << "    case " << *y->which << ": { [[maybe_unused]] auto& y = " << variant
             << ".template emplace<" << index << ">(); " << enum_check(*y, value)
             << "known = " << get_call(*y, value) << "; break; }\n";
-    out.put << "    case " << index << ": { [[maybe_unused]] auto& y = *std::get_if<" << index
-            << ">(&" << variant << "); " << put_call(*y, value) << " break; }\n";
+    out.put << "    case " << index << ": { [[maybe_unused]] auto& y = mapping::alternative<"
+            << index << ">(" << variant << "); " << put_call(*y, value) << " break; }\n";
   }
   out.get << "  }\n  if (!known) ";
   if (x.notes.has("otherwise"))
