@@ -1,7 +1,10 @@
-# Debian 12 builds the packages with its own CMake and GCC, so those two stay the minimum.
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 # C, because CapnProto's package checks for libatomic in it.
-project(parley VERSION 0.6.0 LANGUAGES C CXX)
+project(parley VERSION 0.7.0 LANGUAGES C CXX)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Parley needs GCC 16, but ${CMAKE_CXX_COMPILER} is "
+    "${CMAKE_CXX_COMPILER_VERSION}. Set CXX, and configure an empty build directory.")
+endif()
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -79,6 +82,9 @@ add_subdirectory(web)
 add_subdirectory(node)
 add_subdirectory(tools)
 add_subdirectory(packaging)
+if(PARLEY_QUICK_BUILD)
+  include(ParleyQuickBuild)
+endif()
 
 if(PARLEY_TESTS)
   enable_testing()

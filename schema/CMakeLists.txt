@@ -17,7 +17,6 @@ add_executable(parley_generator
   generator/json_code.cpp generator/json_schemas.cpp generator/main.cpp generator/mapping_code.cpp
   generator/model.cpp)
 target_include_directories(parley_generator PRIVATE ${PROJECT_SOURCE_DIR})
-target_compile_features(parley_generator PRIVATE cxx_std_20)
 target_compile_options(parley_generator PRIVATE -O0 -g0)
 target_link_libraries(parley_generator PRIVATE CapnProto::capnp nlohmann_json::nlohmann_json)
 set_target_properties(parley_generator PROPERTIES

@@ -16,11 +16,7 @@ target_include_directories(parley_test_main PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_definitions(parley_test_main PUBLIC BOOST_TEST_DYN_LINK)
 target_compile_options(parley_test_main PRIVATE ${TEST_OPTIONS})
 target_link_libraries(parley_test_main PUBLIC Boost::unit_test_framework)
-target_precompile_headers(parley_test_main
-  PRIVATE <boost/test/unit_test.hpp> ../schema/wire.hpp)
-# A precompiled header knows its files by their absolute paths. If ccache gave it to another
-# checkout, `#pragma once` would not recognise that checkout's wire.hpp.
-set_target_properties(parley_test_main PROPERTIES CXX_COMPILER_LAUNCHER ${RECORD_WARNINGS})
+target_precompile_headers(parley_test_main PRIVATE <boost/test/unit_test.hpp> ${COMMON_HEADERS})
 
 # The programs that tests of the ring `process` start.
 add_custom_target(programs)

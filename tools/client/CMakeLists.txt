@@ -12,7 +12,7 @@ target_compile_definitions(parley_client PUBLIC
 target_include_directories(parley_client SYSTEM PUBLIC ${ASIO_INCLUDE_DIR})
 target_link_libraries(parley_client PUBLIC parley_schema parley_tls parley_websocket Threads::Threads
   PRIVATE parley_framing parley_json parley_keyring parley_words)
-target_compile_features(parley_client PUBLIC cxx_std_20)
+target_compile_features(parley_client PUBLIC cxx_std_23)
 add_library(Parley::client ALIAS parley_client)
 
 # All of it in one archive, to be installed.

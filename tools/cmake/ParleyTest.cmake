@@ -15,6 +15,7 @@ set(PYTHON ${PROJECT_SOURCE_DIR}/tools/python)
 
 # Most tests wait more than they compute.
 set(TEST_OPTIONS $<$<CONFIG:RelWithDebInfo>:-O0>)
+set(LESS_OPTIMIZED $<$<CONFIG:RelWithDebInfo>:-O1>)
 
 # ctest starts the longest tests first, and as many at a time as the cores have room for.
 set(COSTS ${PROJECT_SOURCE_DIR}/tests/costs.txt)
@@ -95,6 +96,9 @@ function(parley_test_program PROGRAM)
   add_executable(${PROGRAM})
   if(T_HOT)
     target_compile_options(${PROGRAM} PRIVATE ${LESS_OPTIMIZED})
+    if(PARLEY_QUICK_BUILD)
+      target_precompile_headers(${PROGRAM} REUSE_FROM parley_cold_headers)
+    endif()
   elseif(NOT T_SANITIZED)
     target_compile_options(${PROGRAM} PRIVATE ${TEST_OPTIONS})
     if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS) # CMake would warn for each program.

@@ -6,5 +6,3 @@ target_link_libraries(parley_chat
 
 add_executable(parley main.cpp)
 target_link_libraries(parley PRIVATE parley_chat)
-target_compile_options(parley_chat PRIVATE ${LESS_OPTIMIZED})
-target_compile_options(parley PRIVATE ${LESS_OPTIMIZED})

@@ -15,5 +15,3 @@ target_link_libraries(parley_ctl
 
 add_executable(parleyctl main.cpp)
 target_link_libraries(parleyctl PRIVATE parley_ctl)
-target_compile_options(parley_ctl PRIVATE ${LESS_OPTIMIZED})
-target_compile_options(parleyctl PRIVATE ${LESS_OPTIMIZED})

@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(status_tells_how_the_node_is) {
   ada.text_stored("bob", "hello");
   auto x = ctl_json(node, {"status"});
   BOOST_TEST(x["node"] == 1);
-  BOOST_TEST(x["version"].get<std::string>().starts_with("0.6.0"));
+  BOOST_TEST(x["version"].get<std::string>().starts_with("0.7.0"));
   BOOST_TEST(x["starts"] == 2);
   BOOST_TEST(x["uptime_ms"] > 0);
   BOOST_TEST(x["draining"] == false);

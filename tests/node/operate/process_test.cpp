@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_CASE(bad_options_are_refused_with_a_hint) {
   refuses({"--log-level", "loud"}, 2, "--log-level");
   refuses({"--config", "/nowhere/parley.toml"}, 2, "/nowhere/parley.toml");
   BOOST_TEST(run({PARLEYD, "--help"}).status == 0);
-  BOOST_TEST(run({PARLEYD, "--version"}).out.starts_with("parleyd 0.6.0"));
+  BOOST_TEST(run({PARLEYD, "--version"}).out.starts_with("parleyd 0.7.0"));
 }
 
 BOOST_AUTO_TEST_CASE(options_may_stand_in_a_file) {
