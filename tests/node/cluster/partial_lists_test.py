@@ -55,6 +55,10 @@ class PartialLists(ClusterApp):
         absent = self.surviving_user(survives=False)
         room = self.healthy[0]
         self.does(self.key, f"PATCH rooms/{room}", {"inviters": "member"})
+        former = self.surviving_user()
+        self.does(self.key, f"POST rooms/{self.stopped[1]}/members", {"members": [former.name]})
+        self.does(self.key, f"DELETE rooms/{self.stopped[1]}/members/@{former.name}")
+        wait_for(lambda: self.listed(former.token).get(self.stopped[1], {}).get("left"))
         for node in self.nodes[3:]:
             node.kill()
 
@@ -67,6 +71,9 @@ class PartialLists(ClusterApp):
         self.assertTrue(page["partial"])
         rows = {x["conversation"]: x for x in page["conversations"]}
         self.assertCountEqual(rows, self.healthy + self.stopped)
+        page = self.does(former.token, "GET conversations")
+        self.assertTrue(page["partial"])
+        self.assertEqual([x["conversation"] for x in page["conversations"]], [self.stopped[1]])
         self.assertTrue(device.ask("conversations")["conversations"]["partial"])
         self.send(self.bob.token, self.healthy[0], "to the device")
         device.pushed("to the device")
