@@ -17,9 +17,10 @@ import ctest  # noqa: E402
 
 TESTS = [ctest.Test("room_test", ("tests/room/a_test.cpp",)), ctest.Test("lint_cpp"),
          ctest.Test("rooms_test", ("tests/node/rooms_test.cpp",)), ctest.Test("web_test")]
-RULES = changes.Rules({"lint_cpp": ["*.cpp"]}, {
-    "room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"], "*.md": []},
-    slow={"web_*": ["room/deep/web*"], "rooms_test": []},
+RULES = changes.Rules(
+    always=["tests/room/*"], covers={"lint_cpp": ["*.cpp"], "web_*": ["room/deep/web*"]},
+    tests={"room/deep/*": ["room_test"], "room/* tests/room/*": ["room_test", "tests/node/*"],
+           "*.md": []},
     features={"*/pins.*": ["rooms_test"], "room/deep/pin*": ["web_test"]})
 
 
@@ -39,12 +40,11 @@ class Selection(unittest.TestCase):
     def test_the_source_of_a_test_selects_only_that_test(self):
         self.assertEqual(selected(["tests/room/a_test.cpp"]), ["room_test", "lint_cpp"])
 
-    def test_a_slow_test_runs_only_if_its_patterns_or_a_rule_select_it(self):
+    def test_a_plain_check_runs_its_own_tests_and_those_that_cover_a_change(self):
         self.assertEqual(selected(["room/deep/web.hpp"]), ["room_test", "web_test"])
-        for paths, slow in [([], []), (["room/deep/web.hpp"], ["web_test"]),
-                            (["room/a.hpp"], ["rooms_test"])]:
-            self.assertEqual(selected(paths, changes.select_with_quick),
-                             ["room_test", "lint_cpp", *slow])
+        for paths, covering in [([], []), (["room/deep/web.hpp"], ["web_test"]),
+                                (["room/a.cpp"], ["lint_cpp", "rooms_test"])]:
+            self.assertEqual(selected(paths, changes.select_with_always), ["room_test", *covering])
 
     def test_a_rule_may_select_nothing(self):
         self.assertEqual(selected(["README.md"]), [])
@@ -61,7 +61,7 @@ class Warnings(unittest.TestCase):
     def setUp(self):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.root / "CMakeLists.txt").write_text(f"""
-            cmake_minimum_required(VERSION 3.25)
+            cmake_minimum_required(VERSION 4.4)
             project(sample CXX)
             include({ctest.ROOT}/tools/cmake/ParleyOptions.cmake)
             add_library(sloppy sloppy.cpp)
@@ -106,11 +106,11 @@ class ThisTree(unittest.TestCase):
             text=True).splitlines()
 
     def test_each_pattern_of_a_rule_matches_something(self):
-        named = {*self.rules.linters, *self.rules.slow,
+        named = {*self.rules.always, *self.rules.covers,
                  *(x for _, each in self.by_paths for x in each)}
         self.assertEqual([x for x in named
                           if not any(changes.is_among(test, [x]) for test in self.tests)], [])
-        patterns = [*(x.split() for x, _ in self.by_paths), *self.rules.slow.values()]
+        patterns = [*(x.split() for x, _ in self.by_paths), *self.rules.covers.values()]
         self.assertEqual([x for each in patterns for x in each
                           if not any(changes.matches(path, [x]) for path in self.paths)], [])
 
@@ -123,8 +123,8 @@ class ThisTree(unittest.TestCase):
             self.assertLess(len(tests), len(self.tests) / 10)
 
     def test_each_test_of_a_node_is_selected_by_a_source_of_the_product(self):
-        named = [*self.rules.slow, *(x for patterns, each in self.by_paths for x in each
-                                     if not patterns.startswith(("tests/", "docs/")))]
+        named = [*self.rules.covers, *(x for patterns, each in self.by_paths for x in each
+                                       if not patterns.startswith(("tests/", "docs/")))]
         self.assertEqual([x.name for x in self.tests
                           if x.files and x.files[0].startswith("tests/node/")
                           and not changes.is_among(x, named)], [])

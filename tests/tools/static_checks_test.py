@@ -26,6 +26,13 @@ def is_running(pid_file):
         return False
 
 
+def commit(folder):
+    """Returns the line with the commit's id."""
+    return subprocess.check_output(
+        "git init -q && git add . && git -c user.name=x -c user.email=x@example.org commit -qm x"
+        " && git rev-parse HEAD", shell=True, cwd=folder, text=True)
+
+
 class Cache(unittest.TestCase):
     def setUp(self):
         self.place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -35,10 +42,15 @@ class Cache(unittest.TestCase):
         self.source.write_text("good")
         self.runs.touch()
 
-    def passes(self, script, *limit):
+    def check(self, script):
         command = ["sh", "-c", f"cd {self.place}; printf x >>runs; {script}"]
-        return cached_checks.run([cached_checks.Check(
-            "sample", command, lambda: cached_checks.digest([self.source]))], *limit)
+        return cached_checks.Check("sample", command, lambda: cached_checks.digest([self.source]))
+
+    def passes(self, script):
+        return cached_checks.run([self.check(script)])
+
+    def interrupt(self, script, when):
+        cached_checks.run_one(self.check(script), when)
 
     def test_a_pass_is_recorded_and_a_failure_is_not(self):
         for content, runs in ("good", 1), ("good", 1), ("bad", 2), ("bad", 3), ("good", 3):
@@ -60,10 +72,9 @@ class Cache(unittest.TestCase):
         self.assertEqual(self.output.getvalue().splitlines()[-3:-1],
                          ["the cause", "check: first FAILED"])
 
-    def test_the_time_limit_stops_a_check_and_the_next_run_repeats_it(self):
+    def test_the_next_run_repeats_an_interrupted_check(self):
         script = "grep -q xx runs || tail -f /dev/null"
-        self.assertTrue(self.passes(script, lambda: self.runs.read_text() == "x"))
-        self.assertIn("the next run checks sample", self.output.getvalue())
+        self.interrupt(script, lambda: self.runs.read_text() == "x")
         self.assertTrue(self.passes(script))
         self.assertEqual(self.runs.read_text(), "xx")
 
@@ -72,12 +83,12 @@ class Cache(unittest.TestCase):
         child = "import os, time; os.setpgid(0, 0); print(os.getpid(), flush=True); time.sleep(60)"
         pid = self.place / "pid"
         pid.touch()
-        self.passes(f"{sys.executable} -c '{child}' >pid & wait", lambda: pid.read_text() != "")
+        self.interrupt(f"{sys.executable} -c '{child}' >pid & wait", lambda: pid.read_text() != "")
         self.assertFalse(is_running(pid))
 
     def test_a_stopped_child_has_time_to_clean_up(self):
         child = 'trap "sleep 0.2; touch cleaned; exit" TERM; sleep 60 & printf y >>runs; wait'
-        self.passes(f"sh -c '{child}' & wait", lambda: self.runs.read_text() == "xy")
+        self.interrupt(f"sh -c '{child}' & wait", lambda: self.runs.read_text() == "xy")
         self.assertTrue((self.place / "cleaned").exists())
 
     def test_a_failed_check_leaves_no_process(self):
@@ -88,7 +99,7 @@ class Cache(unittest.TestCase):
 class Libraries(unittest.TestCase):
     def test_the_inputs_of_each_library_include_its_sources(self):
         with mock.patch.object(library_checks, "digest", lambda paths: {x.suffix for x in paths}):
-            suffixes = {x.name: x.inputs() for x in library_checks.CHECKS}
+            suffixes = {x.name: x.inputs() for x in library_checks.SCRIPTS}
         for name, suffix in (("swift", ".swift"), ("kotlin", ".kt"), ("dart", ".dart"),
                              ("react-native", ".tsx")):
             self.assertIn(suffix, suffixes[f"libraries/{name}"])
@@ -108,7 +119,8 @@ class Conformance(unittest.TestCase):
             self.script(f"{folder}/install.sh", 'mkdir "$0.busy"; sleep 0.1; rmdir "$0.busy"')
             self.script(f"{folder}/lint.sh", "")
         self.script("tests/clients/run.sh", 'echo "$*" >>../runs')
-        subprocess.run(["git", "init", "-q"], cwd=self.clone, check=True)
+        commit(self.clone)
+        self.script("tests/clients/scenarios/first.ts", "")
 
     def script(self, name, text):
         path = self.clone / name
@@ -121,8 +133,8 @@ class Conformance(unittest.TestCase):
         runs = self.place / "runs"
         runs.write_text("")
         program = ("import os, cached_checks, library_checks\n"
-                   "os.sched_getaffinity = lambda _: library_checks.CHECKS\n"
-                   "raise SystemExit(not cached_checks.run(library_checks.CHECKS))")
+                   "os.sched_getaffinity = lambda _: library_checks.SCRIPTS\n"
+                   "raise SystemExit(not cached_checks.run(library_checks.checks_since('HEAD')))")
         done = subprocess.run([sys.executable, "-c", program], cwd=self.clone / "tools/checks",
                               env={**os.environ, "XDG_CACHE_HOME": str(self.place / "cache")},
                               stdout=subprocess.PIPE, text=True, check=False)
@@ -137,6 +149,29 @@ class Conformance(unittest.TestCase):
             self.assert_runs(sdk)
         self.script("tests/clients/scenarios/new.ts", "")
         self.assert_runs(*self.SDKS)
+
+    def test_a_new_machine_checks_only_what_has_changed_since_the_linted_commit(self):
+        commit(self.clone)
+        self.script("tools/sdk/dart/README.md", "")
+        self.assert_runs()
+        self.script("tools/sdk/swift/source", "")
+        self.assert_runs("swift")
+
+    def test_only_a_commit_that_has_passed_is_recorded(self):
+        record = self.clone / "tools/checks/linted-commit"
+        first = commit(self.clone)
+        record.write_text(first)
+
+        def note_pass():
+            subprocess.run([sys.executable, "-Bc", "import changes as x; "
+                            "x.note_linted(x.present_tree())"], cwd=record.parent, check=True)
+            return record.read_text()
+        self.script("tools/sdk/swift/source", "")
+        self.assertEqual(note_pass(), first)
+        second = commit(self.clone)
+        self.assertEqual(note_pass(), second)
+        commit(self.clone)
+        self.assertEqual(note_pass(), second)
 
     def test_a_failed_scenario_fails_the_run_and_is_repeated(self):
         self.script("tests/clients/run.sh", 'echo "$*" >>../runs; [ "$1" != dart ]')
@@ -153,14 +188,13 @@ class ClangTidy(unittest.TestCase):
         shutil.copytree(ROOT / "tools/checks", self.clone / "tools/checks")
         for name in ".clang-tidy", ".gitignore":
             shutil.copy(ROOT / name, self.clone)
-        self.write("CMakeLists.txt", "cmake_minimum_required(VERSION 3.25)\nproject(x CXX)\n"
+        self.write("CMakeLists.txt", "cmake_minimum_required(VERSION 4.4)\nproject(x CXX)\n"
                    "set(CMAKE_EXPORT_COMPILE_COMMANDS ON)\nadd_library(x old.cpp edited.cpp)")
         self.write("old.hpp", "void OldHeader();")
         self.write("old.cpp", "void OldSource();")
         self.write("edited.cpp", "")
-        subprocess.run("git init -q && git add . && git -c user.name=x -c user.email=x@example.org "
-                       "commit -qm first && git tag 1b8bcb04", shell=True, cwd=self.clone,
-                       check=True)
+        commit(self.clone)
+        subprocess.run(["git", "tag", "1b8bcb04"], cwd=self.clone, check=True)
 
     def write(self, name, text):
         (self.clone / name).write_text(f"{text}\n")

@@ -32,7 +32,6 @@ class Outcome(enum.Enum):
     PASSED = "passed"
     CACHED = "cached"
     FAILED = "failed"
-    UNCHECKED = "unchecked"
 
 
 class Result(NamedTuple):
@@ -46,12 +45,6 @@ def digest(paths: Iterable[pathlib.Path], *settings: str) -> str:
                    for x in paths if x.is_file())
     text = "\n".join([*files, *settings]).replace(str(ROOT), "")
     return hashlib.sha256(text.encode()).hexdigest()
-
-
-def last_passed(check: Check) -> float:
-    """Returns when the check last passed on any content, or 0."""
-    records = CACHE / check.name
-    return records.stat().st_mtime if records.exists() else 0
 
 
 def processes_in(session: int) -> list[int]:
@@ -89,7 +82,7 @@ def execute(check: Check, must_stop: Callable[[], bool]) -> Result:
         try:
             while process.poll() is None:
                 if must_stop():
-                    return Result(Outcome.UNCHECKED)
+                    return Result(Outcome.FAILED)
                 time.sleep(POLL_SECONDS)
         finally:
             end_session(process.pid)
@@ -106,8 +99,6 @@ def run_one(check: Check, must_stop: Callable[[], bool]) -> Result:
     record = CACHE / check.name / digest([], inputs, *check.command)
     if record.exists():
         return Result(Outcome.CACHED)
-    if must_stop():
-        return Result(Outcome.UNCHECKED)
     result = execute(check, must_stop)
     if result.outcome is Outcome.PASSED and check.inputs() == inputs:  # No file has changed.
         record.parent.mkdir(parents=True, exist_ok=True)
@@ -118,24 +109,18 @@ def run_one(check: Check, must_stop: Callable[[], bool]) -> Result:
 def summarize(checks: Sequence[Check], results: Sequence[Result]) -> None:
     """Prints the failures last, because a CI server may keep only the end of the log."""
     outcomes = [x.outcome for x in results]
-    if unchecked := [x.name for x, its in zip(checks, outcomes) if its is Outcome.UNCHECKED]:
-        print(f"check: out of time; the next run checks {unchecked[0]} first")
     for check, result in zip(checks, results):
         if result.outcome is Outcome.FAILED:
             print(f"{result.output}check: {check.name} FAILED")
     print("check: static checks", ", ".join(f"{x.value}: {outcomes.count(x)}" for x in Outcome))
 
 
-def run(checks: Sequence[Check], is_out_of_time: Callable[[], bool] = lambda: False) -> bool:
+def run(checks: Sequence[Check]) -> bool:
     """Starts the checks in their order, one per core. Returns whether none has failed."""
     interrupted = threading.Event()
-
-    def must_stop() -> bool:
-        return interrupted.is_set() or is_out_of_time()
-
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         try:
-            results = list(pool.map(lambda x: run_one(x, must_stop), checks))
+            results = list(pool.map(lambda x: run_one(x, interrupted.is_set), checks))
         finally:
             interrupted.set()
     summarize(checks, results)

@@ -12,14 +12,15 @@ from typing import NamedTuple
 from ctest import BUILD, ROOT, Test
 
 GREEN = BUILD / "green"  # Has the id of a tree of git.
+LINTED = ROOT / "tools/checks/linted-commit"  # The last commit that passed all static checks.
 
 
 class Rules(NamedTuple):
     """As changes.toml has them."""
 
-    linters: dict[str, list[str]]  # Paths, by linter.
+    always: list[str]  # The tests of a plain ./check.
+    covers: dict[str, list[str]]  # Paths, by test or linter.
     tests: dict[str, list[str]]  # Tests, by paths.
-    slow: dict[str, list[str]]  # Paths, by test.
     features: dict[str, list[str]]  # Further tests, by paths.
 
 
@@ -47,7 +48,7 @@ def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> 
     if paths is None:
         print("check: git does not know what has changed, so everything runs")
         return list(tests)
-    wanted = [name for name, covered in (rules.linters | rules.slow).items()
+    wanted = [name for name, covered in rules.covers.items()
               if any(matches(path, covered) for path in paths)]
     for path in paths:
         own = [x.name for x in tests if path in x.files]
@@ -59,11 +60,10 @@ def select(paths: Sequence[str] | None, tests: Sequence[Test], rules: Rules) -> 
     return [x for x in tests if is_among(x, wanted)]
 
 
-def select_with_quick(paths: Sequence[str] | None, tests: Sequence[Test],
-                      rules: Rules) -> list[Test]:
-    """Returns all tests but the slow ones that cover none of the paths."""
+def select_with_always(paths: Sequence[str] | None, tests: Sequence[Test],
+                       rules: Rules) -> list[Test]:
     covering = select(paths, tests, rules)
-    return [x for x in tests if not matches(x.name, rules.slow) or x in covering]
+    return [x for x in tests if is_among(x, rules.always) or x in covering]
 
 
 def git(*words: str, **environment: str) -> str | None:
@@ -101,3 +101,21 @@ def paths_since_green(tree: str | None) -> list[str] | None:
         return None
     listed = git("diff", "-z", "--name-only", "--no-renames", GREEN.read_text(), tree)
     return None if listed is None else listed.split("\0")[:-1]
+
+
+def changed_files(since: str, pathspecs: Sequence[str], kinds: str = "ADMRT") -> list[str]:
+    """Includes uncommitted files. `kinds` is git's --diff-filter."""
+    listed = git("diff", "-z", "--name-only", "--find-renames", f"--diff-filter={kinds}", since,
+                 present_tree() or "HEAD", "--", *pathspecs)
+    if listed is None:
+        raise SystemExit(f"check: the static checks need the git history back to {since}; in a "
+                         "shallow clone, run git fetch --unshallow")
+    return listed.split("\0")[:-1]
+
+
+def note_linted(tree: str | None) -> None:
+    """Records HEAD, if that is the tree that has passed and not only a change of the record."""
+    is_committed = tree is not None and tree == git("rev-parse", "HEAD^{tree}")
+    if is_committed and changed_files(LINTED.read_text().strip(), [".", f":!{LINTED}"]):
+        LINTED.write_text(f"{git('rev-parse', 'HEAD')}\n")
+        print(f"check: commit {LINTED.relative_to(ROOT)}, so that CI does not repeat these checks")

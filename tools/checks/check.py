@@ -3,7 +3,6 @@
 import contextlib
 import difflib
 import io
-import math
 import os
 import pathlib
 import subprocess
@@ -26,7 +25,6 @@ INSTALLERS = ("web/test/install.sh && web/openapi/test/install.sh && web/openapi
               " && tools/manual/install.sh")
 SLOWEST = 20
 LINES_OF_FAILURE = 25
-CI_MINUTES = 75  # The static checks stop then, well before CI's limit of 90.
 
 phases: dict[str, float] = {}
 
@@ -153,27 +151,29 @@ def check_all() -> None:
     changes.note_green(tree)
 
 
-def check_static(deadline: float = math.inf) -> None:
+def check_static() -> None:
+    linted = changes.LINTED.read_text().strip()
     with phase("static checks"):
-        checks = library_checks.CHECKS + clang_tidy.checks_since(clang_tidy.BASELINE)
-        if not cached_checks.run(checks, lambda: time.monotonic() >= deadline):
+        checks = library_checks.checks_since(linted) + clang_tidy.checks_since(linted)
+        if not cached_checks.run(checks):
             raise Failure("static checks")
 
 
 def check(arguments: list[str]) -> None:
     match arguments:
         case []:
-            check_selection(changes.select_with_quick)
+            check_selection(changes.select_with_always)
         case ["--all"]:
             check_all()
         case ["--static"]:
+            tree = changes.present_tree()
             with installation():
                 build("parley_generated", *library_checks.PROGRAMS)
             check_static()
+            changes.note_linted(tree)
         case ["--ci"]:
-            deadline = time.monotonic() + 60 * CI_MINUTES
             check_all()
-            check_static(deadline)
+            check_static()
         case ["--changed"]:
             check_selection(changes.select)
         case ["--record"]:

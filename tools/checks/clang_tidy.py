@@ -3,7 +3,7 @@
 
     tools/checks/clang_tidy.py [COMMIT]
 
-It also reports on the headers that were added since BASELINE. The rules are in .clang-tidy.
+It also reports on the headers that were added since release 0.4.0. The rules are in .clang-tidy.
 """
 
 import functools
@@ -20,11 +20,10 @@ import changes
 from cached_checks import Check
 from ctest import BUILD, ROOT
 
-BASELINE = "1b8bcb04"  # Release 0.4.0.
+HEADERS_SINCE = "1b8bcb04"  # Release 0.4.0.
 CLANG_TIDY = "clang-tidy-22"  # Older versions spend most of their time in system headers.
 QUIET_FLAGS = ("-Wno-unknown-warning-option", "-Qunused-arguments",  # The flags are GCC's.
-               "-Wno-c2y-extensions",  # CAF's macros use __COUNTER__.
-               "-Wno-deprecated-declarations")  # libstdc++ 12 calls its own deprecated code.
+               "-Wno-c2y-extensions")  # CAF's macros use __COUNTER__.
 
 
 @functools.cache
@@ -38,11 +37,18 @@ def compile_commands() -> dict[str, str]:
             for x in reversed(json.loads((BUILD / "lint/compile_commands.json").read_text()))}
 
 
+@functools.cache
+def standard_library(compiler: str) -> str:
+    """Clang would take the system's libstdc++, which may be older than that of the build."""
+    libgcc = subprocess.check_output([compiler, "-print-libgcc-file-name"], text=True).strip()
+    return f"--gcc-install-dir={pathlib.Path(libgcc).resolve().parent}"
+
+
 def flags_of(path: str) -> list[str]:
     """A file without a compile command, such as a header, takes that of the nearest source."""
     nearest = max(compile_commands(), key=lambda x: len(os.path.commonprefix([x, path])))
     words = shlex.split(compile_commands()[nearest])
-    return [*words[1:words.index("-o")], f"-I{BUILD}", *QUIET_FLAGS]
+    return [*words[1:words.index("-o")], f"-I{BUILD}", standard_library(words[0]), *QUIET_FLAGS]
 
 
 @functools.cache
@@ -69,26 +75,14 @@ def check_of(path: str, new_headers: list[str]) -> Check:
                  lambda: cached_checks.digest([*files_read_by(path), *rules], version()))
 
 
-def changed_files(since: str, kinds: str, pattern: str) -> list[str]:
-    """Includes uncommitted files. `kinds` is git's --diff-filter."""
-    listed = changes.git("diff", "-z", "--name-only", "--find-renames", f"--diff-filter={kinds}",
-                         since, changes.present_tree() or "HEAD", "--", pattern)
-    if listed is None:
-        sys.exit(f"check: clang-tidy needs the git history back to {since}; in a shallow clone, "
-                 "run git fetch --unshallow")
-    return listed.split("\0")[:-1]
-
-
 def checks_since(commit: str) -> list[Check]:
-    """The files that have waited longest come first, so a time limit starves none."""
-    sources, headers = (changed_files(commit, "d", x) for x in ("*.cpp", "*.hpp"))
+    sources, headers = (changes.changed_files(commit, [x], "d") for x in ("*.cpp", "*.hpp"))
     if not sources and not headers:
         return []
-    new_headers = changed_files(BASELINE, "A", "*.hpp")
+    new_headers = changes.changed_files(HEADERS_SINCE, ["*.hpp"], "A")
     not_included = [x for x in headers if x in new_headers
                     and not any(ROOT / x in files_read_by(source) for source in sources)]
-    return sorted((check_of(x, new_headers) for x in sources + not_included),
-                  key=cached_checks.last_passed)
+    return [check_of(x, new_headers) for x in sources + not_included]
 
 
 def main() -> int:

@@ -1,5 +1,7 @@
 """The checks that compile, lint and test the mobile libraries. Each installs its own toolchain."""
 
+from typing import NamedTuple
+
 import changes
 from cached_checks import Check, digest
 from ctest import ROOT
@@ -14,40 +16,53 @@ SCENARIOS = ["tests/clients", "web/test", "web/package-lock.json"]
 INSTALL_WEB = "flock --close web web/test/install.sh"
 
 
-def script_check(name: str, folder: str, script: str, pathspecs: list[str]) -> Check:
-    """The script runs with a lock on `folder`, because the checks of a library share its build."""
-    def inputs() -> str:
+class Script(NamedTuple):
+    name: str
+    folder: str  # The script runs with a lock on it, because a library's checks share its build.
+    script: str
+    pathspecs: list[str]
+
+    def sources(self) -> list[str]:
+        return [*self.pathspecs, ":!*.md"]
+
+    def inputs(self) -> str:
         listed = changes.git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--",
-                             *pathspecs)
+                             *self.sources())
         if not listed:
-            raise SystemExit(f"check: git lists no files for {name}")
-        return digest(ROOT / x for x in listed.split("\0") if not x.endswith(".md"))
-    return Check(name, ["flock", "--close", folder, "sh", "-ec", script], inputs)
+            raise SystemExit(f"check: git lists no files for {self.name}")
+        return digest(ROOT / x for x in listed.split("\0"))
+
+    def check(self) -> Check:
+        return Check(self.name, ["flock", "--close", self.folder, "sh", "-ec", self.script],
+                     self.inputs)
 
 
-def library(name: str, *scripts: str) -> Check:
+def library(name: str, *scripts: str) -> Script:
     folder = f"tools/sdk/{name}"
-    return script_check(f"libraries/{name}", folder, "; ".join(f"{folder}/{x}" for x in scripts),
-                        SOURCES[name])
+    return Script(f"libraries/{name}", folder, "; ".join(f"{folder}/{x}" for x in scripts),
+                  SOURCES[name])
 
 
-def conformance(name: str) -> Check:
+def conformance(name: str) -> Script:
     folder = f"tools/sdk/{name}"
-    return script_check(f"conformance/{name}", folder,
-                        f"{INSTALL_WEB}; {folder}/install.sh; tests/clients/run.sh {name}",
-                        SOURCES[name] + SCENARIOS)
+    return Script(f"conformance/{name}", folder,
+                  f"{INSTALL_WEB}; {folder}/install.sh; tests/clients/run.sh {name}",
+                  SOURCES[name] + SCENARIOS)
 
 
 # The two checks of a library are far apart, so that a core seldom waits for the lock.
-CHECKS = [
+SCRIPTS = [
     library("swift", "install.sh", "lint.sh"),
     library("kotlin", "install.sh"),  # The test lint_kotlin runs ktlint.
     library("dart", "install.sh", "lint.sh"),
-    script_check("libraries/react-native", "web/native",
-                 f"{INSTALL_WEB}; web/native/install.sh; web/native/lint.sh",
-                 ["web/native", "web/client", "web/chat", "web/test", "web/vendor",
-                  ":(glob)web/*"]),
+    Script("libraries/react-native", "web/native",
+           f"{INSTALL_WEB}; web/native/install.sh; web/native/lint.sh",
+           ["web/native", "web/client", "web/chat", "web/test", "web/vendor", ":(glob)web/*"]),
     conformance("kotlin"),
     conformance("dart"),
     conformance("swift"),
 ]
+
+
+def checks_since(commit: str) -> list[Check]:
+    return [x.check() for x in SCRIPTS if changes.changed_files(commit, x.sources())]
