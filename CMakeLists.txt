@@ -71,6 +71,8 @@ target_link_libraries(Raft::raft INTERFACE ${RAFT_ARCHIVE})
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(CURSES REQUIRED IMPORTED_TARGET ncursesw)
 pkg_check_modules(READLINE REQUIRED IMPORTED_TARGET readline)
+# Their feature macros add nothing to g++'s _GNU_SOURCE, and would invalidate precompiled headers.
+set_property(TARGET PkgConfig::CURSES PkgConfig::READLINE PROPERTY INTERFACE_COMPILE_OPTIONS)
 
 # Who may see whom is the order of these lines; tools/checks/includes.py holds
 # the includes to it.
