@@ -10,7 +10,6 @@ import { lateAnswers } from "./late_answers.js";
 import { life } from "./life.js";
 import { lists } from "./lists.js";
 import { media } from "./media.js";
-import { olderNode } from "./older_node.js";
 import { outbox } from "./outbox.js";
 import { people } from "./people.js";
 import { policy } from "./policy.js";
@@ -26,6 +25,6 @@ import { windows } from "./windows.js";
 
 export const scenarios: Scenario[] = [
   ...sending, ...sealed, ...receiving, ...restores, ...views, ...policy, ...disappearing, ...growing, ...comingBack,
-  ...device, ...identity, ...cache, ...catchUp, ...deletion, ...lateAnswers, ...olderNode, ...outbox, ...windows,
+  ...device, ...identity, ...cache, ...catchUp, ...deletion, ...lateAnswers, ...outbox, ...windows,
   ...life, ...lists, ...media, ...people, ...retries, ...threads, ...watching,
 ];

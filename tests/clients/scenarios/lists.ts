@@ -4,6 +4,17 @@ import type { ListFilter } from "../protocol.js";
 import { createRoom, write, type Scenario } from "../scenario.js";
 
 export const lists: Scenario[] = [{
+  rule: "V6", claim: "a row that the device lacks, or that has a gap, is read again", needs: "cache",
+  async run({ ada, proxy, bob }) {
+    const rows = async () => (await ada.list()).map(x => [x.unread, x.last?.text]);
+    await becomes(rows, []);
+    await write(bob, ada, "1");
+    await becomes(rows, [[1, "1"]]);
+    proxy.hold("< message", x => x.seq === 2);
+    await write(bob, ada, "2", "3");
+    await becomes(rows, [[3, "3"]]);
+  },
+}, {
   rule: "V7", claim: "rows enter and leave a filtered list, whose totals need no network", needs: "filters",
   async run({ ada, bob, node }) {
     const has = (filter: ListFilter, titles: string[], counts: number[]) => becomes(async () => {
