@@ -71,13 +71,13 @@ export class Proxy {
       return void client.destroy();
     const link: Link = { client, node: this.#dial() };
     this.#links.add(link);
-    client.once("data", data => {
+    client.once("data", (data: Buffer) => {
       if (data[0] === 0 || data.subarray(0, 14).toString() === "GET /v1/stream") {
         link.recorded = [];
         ++this.streams;
       }
     });
-    client.on("data", data => {
+    client.on("data", (data: Buffer) => {
       link.recorded?.push(data);
       if ((this.bytes += data.length) >= this.cutAt) {
         this.cutAt = Infinity;

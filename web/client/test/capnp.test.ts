@@ -48,7 +48,7 @@ async function fakeNode() {
   const server = createServer(socket => {
     const splitter = new Splitter();
     sockets.push(socket.unref().on("error", () => undefined));
-    socket.on("data", data => frames.push(...splitter.push(data).map(x => decode(ClientFrame, x))));
+    socket.on("data", (data: Buffer) => frames.push(...splitter.push(data).map(x => decode(ClientFrame, x))));
   });
   await once(server.listen(0, "127.0.0.1").unref(), "listening");
   return {

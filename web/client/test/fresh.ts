@@ -14,10 +14,9 @@ import { suite } from "../../test/suite.js";
 import { startNode } from "../src/testing.js";
 import { runFirstExample } from "./support/first_example.js";
 
-const checkers = ["publint@0.3.25", "@arethetypeswrong/cli@0.18.5", "typescript@5.9.3", "@types/react@19.3.4"];
-/** Later versions of Metro need a later Node than Debian has. */
-const nativeTools = ["metro@0.82.5", "@react-native/metro-babel-transformer@0.80.2", "hermes-compiler@0.14.0",
-  "@babel/runtime@7.28.4", "react@19.3.1"];
+const checkers = ["publint@0.3.25", "@arethetypeswrong/cli@0.18.6", "typescript@7.1.2", "@types/react@19.3.5"];
+const nativeTools = ["metro@0.88.2", "@react-native/metro-babel-transformer@0.89.1", "hermes-compiler@260318099.0.9",
+  "@babel/runtime@7.29.20", "react@19.3.1"];
 
 const top = mkdtempSync(join(tmpdir(), "parley-fresh-"));
 
