@@ -24,6 +24,6 @@ add_dependencies(programs parleyd parley parleyctl parley-swarm judge sealed-dev
   broken_link forgetful_disk mls-partner)
 
 foreach(FOLDER support schema persistence actors tools node packaging web simulation instructions fuzz
-    lint)
+    lint released)
   add_subdirectory(${FOLDER} folders/${FOLDER}) # Beside the scripts, a name may be taken.
 endforeach()

@@ -1,0 +1,12 @@
+# What releases stored, opened by today's programs. See README.md.
+
+file(GLOB HELPERS *.py)
+foreach(FORMAT RANGE 9 14)
+  parley_check(released_format_${FORMAT}_test
+    COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stores_test.py Format${FORMAT}
+    FILES ${HELPERS} LABEL process ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/node)
+endforeach()
+
+parley_check(released_javascript_test
+  COMMAND ${PROJECT_SOURCE_DIR}/web/test/run.sh ../tests/released/devices/javascript/stores.test.ts
+  FILES ${CMAKE_CURRENT_SOURCE_DIR}/devices/javascript/stores.test.ts LABEL process)
