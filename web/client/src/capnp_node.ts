@@ -1,4 +1,4 @@
-// The entry point parley-chat/capnp for Node, which may have no WebSocket of its own.
+// The entry point parley-chat/capnp for Node, whose socket reports why it did not open.
 
 import { randomBytes } from "node:crypto";
 

@@ -1,4 +1,4 @@
-// The entry point for Node, which has TCP, and may have no WebSocket of its own.
+// The entry point for Node, which also has TCP.
 
 import { userOf } from "./api/user_of.js";
 import { openTcp } from "./capnp/tcp.js";

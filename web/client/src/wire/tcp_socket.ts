@@ -6,7 +6,7 @@ import { connect as connectTls } from "node:tls";
 import type { Socket } from "./connection.js";
 
 /** `closed` gets the error that ended the connection, such as a certificate that is not trusted. */
-export function dial(url: URL, opened: () => void, closed: (event: { error?: Error }) => void): Connection {
+function dial(url: URL, opened: () => void, closed: (event: { error?: Error }) => void): Connection {
   const secure = url.protocol === "wss:";
   const host = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || (secure ? 443 : 80));
@@ -18,7 +18,7 @@ export function dial(url: URL, opened: () => void, closed: (event: { error?: Err
     .on("close", () => closed({ error }));
 }
 
-export function hangUp(connection: Connection): void {
+function hangUp(connection: Connection): void {
   connection.end().unref();
   setTimeout(() => connection.destroy(), 1000).unref(); // A dead peer never closes its side.
 }
