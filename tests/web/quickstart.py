@@ -99,7 +99,7 @@ def with_release(text: str, release: Path, way: str, engine: str | None) -> str:
     if engine:
         files.pop()
         node = (f'{engine} run --rm -p 127.0.0.1:7710:7710 --user 0 -v "$PWD:/setup:ro" -w /setup'
-                " parley:0.6.0 --listen 0.0.0.0:7710")
+                " parley:0.7.0 --listen 0.0.0.0:7710")
     return text.replace(f"install {source}", f"install {' '.join(files)}").replace("../run", node)
 
 

@@ -7,7 +7,7 @@ const deferred: Cleanup[] = [];
 /** Runs when the current test has ended, the last one first. */
 export const defer = (cleanup: Cleanup): void => void deferred.unshift(cleanup);
 
-/** Tests, and what ends after them. Node 18 runs hooks outside a suite only once nothing else keeps it alive. */
+/** Tests, and what ends after them. */
 export function suite(name: string, end: Cleanup, tests: () => void): void {
   describe(name, () => {
     afterEach(async () => {

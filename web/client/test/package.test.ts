@@ -142,8 +142,7 @@ suite("the package", () => node.close().then(() => rmSync(cwd, { recursive: true
     const dan = connectChat(node.url, { user: "dan", login: () => ({ password }), sealing: () => sealed });
     defer(() => dan.close());
     await new sealed.Sealing(dan).setUp(sealed.newRecoveryKey());
-    const output = execFileSync(process.execPath,
-      ["--experimental-global-webcrypto", "sealed.mjs", node.url, "cyd", "dan"],
+    const output = execFileSync(process.execPath, ["sealed.mjs", node.url, "cyd", "dan"],
       { cwd, encoding: "utf8", timeout, env: { ...process.env, PASSWORD: password } });
     assert.ok(output.includes((await new sealed.Sealing(dan).keys()).fingerprint!));
     await becomes(() => dan.with("cyd").last?.text, "for your eyes only");

@@ -23,7 +23,7 @@ export interface Command {
   published: { url?: string; operator_url?: string };
 }
 
-const image = "parley:0.6.0";
+const image = "parley:0.7.0";
 
 function installedPackage(): { program: string; runsHere: boolean } | undefined {
   for (const from of [resolve("package.json"), resolve(process.argv[1] ?? "")])

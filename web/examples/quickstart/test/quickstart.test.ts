@@ -22,7 +22,7 @@ const folder = "examples/quickstart";
 const files = readdirSync(folder).filter(name => /^\w.*\./.test(name));
 const read = (name: string) => readFileSync(join(folder, name), "utf8");
 // Without a target of Node, esbuild turns "node:test" into "test".
-const bundled = (name: string) => bundle(join(folder, name), "--platform=node", "--target=node18");
+const bundled = (name: string) => bundle(join(folder, name), "--platform=node", "--target=node26");
 const browser = await openBrowser();
 
 const ways = {
