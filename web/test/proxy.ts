@@ -71,13 +71,15 @@ export class Proxy {
       return void client.destroy();
     const link: Link = { client, node: this.#dial() };
     this.#links.add(link);
-    client.once("data", (data: Buffer) => {
-      if (data[0] === 0 || data.subarray(0, 14).toString() === "GET /v1/stream") {
+    let isFirst = true;
+    client.on("data", (data: Buffer) => {
+      const isTcp = isFirst && data[0] === 0;
+      isFirst = false;
+      // Node may open a WebSocket on a connection that `fetch` has used.
+      if (isTcp || data.subarray(0, 14).toString() === "GET /v1/stream") {
         link.recorded = [];
         ++this.streams;
       }
-    });
-    client.on("data", (data: Buffer) => {
       link.recorded?.push(data);
       if ((this.bytes += data.length) >= this.cutAt) {
         this.cutAt = Infinity;
