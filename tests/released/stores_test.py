@@ -59,8 +59,10 @@ class Format9(Case):
 
 
 def objects(deployment: Deployment, user: str, *commands: str) -> list[Any]:
-    return [json.loads(line) for command in commands
-            for line in deployment.console("state", user, *command.split()).splitlines()]
+    """Leaves out the types that later releases added to exports, such as devices."""
+    types = {x.get("type") for items in deployment.seen.values() for x in items}
+    lines = "".join(deployment.console("state", user, *x.split()) for x in commands).splitlines()
+    return [x for x in map(json.loads, lines) if x.get("type") in types]
 
 
 def without_private_parts(then: Reading) -> Reading:
