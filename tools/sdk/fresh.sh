@@ -14,7 +14,7 @@ expect() {
 
 # Installs the requirement $2 into the new environment $1, and sends a message with it.
 python_sends() {
-  /usr/bin/python3 -m venv "$1"
+  "$root/tools/python" -m venv "$1"
   "$1/bin/pip" install --quiet --disable-pip-version-check "$2"
   cp "$root/tools/sdk/fresh/send.py" "$1"
   "$1/bin/python" "$1/send.py" "$url"

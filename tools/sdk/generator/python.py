@@ -19,8 +19,6 @@ MODELS = f'''\
 # {NOTICE}
 """The JSON types of the node. Times are microseconds since 1970."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any, Literal, TypeAlias
 
 from pydantic import Tag

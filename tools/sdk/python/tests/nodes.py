@@ -9,13 +9,12 @@ import subprocess
 import uuid
 from collections.abc import Callable, Coroutine
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from reserved_ports import free_port
 
 from parley_chat import Backend, Live, Token
 
-_T = TypeVar("_T")
 PATIENCE = 120  # Only a test that has failed waits so many seconds.
 
 
@@ -72,11 +71,11 @@ class Node:
                 if x.type == "message"]
 
 
-def run(test: Coroutine[Any, Any, _T]) -> _T:
+def run[T](test: Coroutine[Any, Any, T]) -> T:
     return asyncio.run(asyncio.wait_for(test, PATIENCE))
 
 
-async def until(live: Live[_T], holds: Callable[[list[_T]], object]) -> list[_T]:
+async def until[T](live: Live[T], holds: Callable[[list[T]], object]) -> list[T]:
     async for items in live:
         if holds(items):
             return items

@@ -4,16 +4,13 @@ import base64
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
-from typing import TypeVar
 
 from . import models
 from ._errors import NetworkError
 from ._messages import content_fields
 
-_T = TypeVar("_T")
 
-
-def _expected(answer: _T | None) -> _T:
+def _expected[T](answer: T | None) -> T:
     if answer is None:
         raise NetworkError("malformed", "the answer is of another kind")
     return answer

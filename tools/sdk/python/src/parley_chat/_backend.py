@@ -1,7 +1,7 @@
 """The clients for HTTP, and the paging of their lists."""
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
-from typing import ParamSpec, Protocol, TypeVar
+from typing import Protocol
 
 from ._routes import AsyncRoutes, Routes
 
@@ -22,11 +22,8 @@ class _Page(Protocol):
     def next(self) -> object: ...
 
 
-_P = ParamSpec("_P")
-_T = TypeVar("_T", bound=_Page)
-
-
-def pages(route: Callable[_P, _T], /, *args: _P.args, **kwargs: _P.kwargs) -> Iterator[_T]:
+def pages[**P, T: _Page](route: Callable[P, T], /, *args: P.args,
+                         **kwargs: P.kwargs) -> Iterator[T]:
     """Yields all pages of a list, as in `pages(backend.list_members, room)`."""
     while True:
         yield (page := route(*args, **kwargs))
@@ -35,8 +32,8 @@ def pages(route: Callable[_P, _T], /, *args: _P.args, **kwargs: _P.kwargs) -> It
         kwargs["page"] = page.next
 
 
-async def async_pages(route: Callable[_P, Awaitable[_T]], /, *args: _P.args,
-                      **kwargs: _P.kwargs) -> AsyncIterator[_T]:
+async def async_pages[**P, T: _Page](route: Callable[P, Awaitable[T]], /, *args: P.args,
+                                     **kwargs: P.kwargs) -> AsyncIterator[T]:
     """The same as `pages`, for an `AsyncBackend`."""
     while True:
         yield (page := await route(*args, **kwargs))

@@ -54,7 +54,7 @@ _log = logging.getLogger("parley_chat")
 async def connect(url: str, user: str, login: Login, *, store: Path | None,
                   label: str | None = None, ssl: SSLContext | None = None,
                   on_state: Callable[[State], object] | None = None,
-                  on_reset: Callable[[], object] | None = None) -> AsyncIterator["Chat"]:
+                  on_reset: Callable[[], object] | None = None) -> AsyncIterator[Chat]:
     """Opens a chat, which logs in and reconnects in the background.
 
     :param login: Credentials, or a coroutine function that gets the device's word and returns them.

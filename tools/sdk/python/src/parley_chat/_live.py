@@ -3,7 +3,7 @@
 import asyncio
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator
-from typing import Generic, NoReturn, Self, TypeVar
+from typing import NoReturn, Self
 
 from . import _limits as limits
 from ._errors import NetworkError, RefusedError
@@ -11,10 +11,8 @@ from ._session import Session
 from ._tasks import Signal, Tasks
 from .models import ServerFrame
 
-_T = TypeVar("_T")
 
-
-class Live(ABC, Generic[_T]):
+class Live[T](ABC):
     """A list that stays current until it is closed. `async for` yields it after each change."""
 
     def __init__(self, session: Session, tasks: Tasks) -> None:
@@ -29,13 +27,13 @@ class Live(ABC, Generic[_T]):
         self._task = tasks.spawn(self._run())
 
     @property
-    def items(self) -> list[_T]:
+    def items(self) -> list[T]:
         """The present content."""
         self._expire()
         return self._items()
 
-    async def __aiter__(self) -> AsyncIterator[list[_T]]:
-        seen: list[_T] | None = None
+    async def __aiter__(self) -> AsyncIterator[list[T]]:
+        seen: list[T] | None = None
         while (seen := await self._tasks.run(self._next_after(seen))) is not None:
             yield list(seen)
 
@@ -52,7 +50,7 @@ class Live(ABC, Generic[_T]):
             self._changed.notify()
 
     @abstractmethod
-    def _items(self) -> list[_T]: ...
+    def _items(self) -> list[T]: ...
 
     @abstractmethod
     def _receive(self, frame: ServerFrame) -> None: ...
@@ -65,7 +63,7 @@ class Live(ABC, Generic[_T]):
     def _expire(self) -> None:
         """Erases what has had its time."""
 
-    async def _next_after(self, seen: list[_T] | None) -> list[_T] | None:
+    async def _next_after(self, seen: list[T] | None) -> list[T] | None:
         while not self._is_closed:
             if self._is_loaded and (items := self.items) != seen:
                 return items

@@ -6,14 +6,12 @@ import os
 import sqlite3
 import zlib
 from collections.abc import Callable
-from typing import TypeVar
 
 from pydantic import ValidationError
 
 from ._errors import StoreError
 from ._model import Model, to_json
 
-_M = TypeVar("_M", bound=Model)
 Path = str | os.PathLike[str]
 
 
@@ -45,7 +43,7 @@ class Store:
     def failure(self, what: str) -> StoreError:
         return StoreError("store_failed", f"the store {self._name} {what}")
 
-    def load(self, prefix: str, kind: type[_M]) -> dict[str, _M]:
+    def load[M: Model](self, prefix: str, kind: type[M]) -> dict[str, M]:
         """Returns the rows whose keys begin with `prefix`, by the rest of their keys, sorted."""
         try:
             return {key.removeprefix(prefix): kind.model_validate_json(value)

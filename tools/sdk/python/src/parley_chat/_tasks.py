@@ -3,11 +3,9 @@
 import asyncio
 import contextlib
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar
+from typing import Any
 
 from ._errors import ClosedError, ParleyError, StoreError
-
-_T = TypeVar("_T")
 
 
 class Signal:
@@ -39,7 +37,7 @@ class Tasks:
         task.add_done_callback(self._report)
         return task
 
-    async def run(self, work: Coroutine[Any, Any, _T]) -> _T:
+    async def run[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Awaits `work`, or raises `error` if the chat ends first."""
         caller = asyncio.current_task()
         try:
@@ -59,7 +57,7 @@ class Tasks:
     async def join(self) -> None:
         await asyncio.gather(*self._running, return_exceptions=True)
 
-    def _start(self, work: Coroutine[Any, Any, _T]) -> asyncio.Task[_T]:
+    def _start[T](self, work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         task = asyncio.create_task(work)
         self._running.add(task)
         task.add_done_callback(self._running.discard)

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable
 from pathlib import Path
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from ._files import reading
@@ -24,7 +24,7 @@ class Origin(NamedTuple):
         return f"{self.scheme}://{host}{port}".removeprefix("https://")
 
 
-Hosts: TypeAlias = dict[Origin, dict[str, str]]
+type Hosts = dict[Origin, dict[str, str]]
 
 
 def origin_of(url: str) -> Origin | None:

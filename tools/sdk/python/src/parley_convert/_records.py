@@ -27,7 +27,7 @@ class User:
     """The user does not belong to the team that is converted."""
     blocked: frozenset[str] = frozenset()
 
-    def merged(self, other: "User") -> "User":
+    def merged(self, other: User) -> User:
         return replace(
             other if other.rank > self.rank else self,
             locked_until=max(self.locked_until, other.locked_until),
@@ -56,7 +56,7 @@ class Member:
     losses: frozenset[str] = frozenset()
     """The reasons to count if the member is converted."""
 
-    def merged(self, other: "Member") -> "Member":
+    def merged(self, other: Member) -> Member:
         roles = [x.is_admin for x in (self, other) if x.is_admin is not None]
         return Member(
             joined=max(self.joined, other.joined), cleared=max(self.cleared, other.cleared),
@@ -90,7 +90,7 @@ class Channel:
     def add(self, user: str, member: Member) -> None:
         self.members[user] = self.members.get(user, member).merged(member)
 
-    def merged(self, other: "Channel") -> "Channel":
+    def merged(self, other: Channel) -> Channel:
         result = replace(
             other, members={}, member_count=max(self.member_count, other.member_count),
             lists_all_members=self.lists_all_members or other.lists_all_members,
@@ -130,7 +130,7 @@ class Message:
     quoted: str = ""
     is_pinned: bool = False
 
-    def merged(self, other: "Message") -> "Message":
+    def merged(self, other: Message) -> Message:
         return replace(self if self.updated > other.updated else other,
                        withheld=self.withheld or other.withheld)
 

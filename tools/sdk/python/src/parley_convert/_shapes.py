@@ -8,13 +8,13 @@ import json
 import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Any, TypeAlias
+from typing import Any
 
 from . import _limits as limits
 
-Object: TypeAlias = dict[str, Any]
-Shape: TypeAlias = Callable[[Any], object] | Sequence["Shape"] | Mapping[str, "Shape"]
-Fields: TypeAlias = dict[str, Shape]
+type Object = dict[str, Any]
+type Shape = Callable[[Any], object] | Sequence[Shape] | Mapping[str, Shape]
+type Fields = dict[str, Shape]
 
 FOREVER = 10**17  # Times are microseconds since 1970. An import reads those between these two.
 _EARLIEST = 10**14

@@ -8,8 +8,8 @@ from .. import models
 from .._backend import AsyncBackend
 from .._messages import with_current_names
 
-Shown: TypeAlias = dict[str, Any]
-Said: TypeAlias = models.ContentMessage | models.TombstoneMessage
+Shown: TypeAlias = dict[str, Any]  # noqa: UP040  # mcp derives the output schemas from it.
+type Said = models.ContentMessage | models.TombstoneMessage
 _NAMES_PER_REQUEST = 50
 
 

@@ -4,7 +4,6 @@ import math
 import threading
 import time
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
 from .._errors import RefusedError
 from .._model import Model
@@ -41,17 +40,13 @@ class Push(Model):
     sound: str
 
 
-_Item = TypeVar("_Item", bound=Model)
-_Entry = TypeVar("_Entry")
-
-
-class Captures(Generic[_Item]):
-    def __init__(self, server: Server, route: str, kind: type[_Item]) -> None:
+class Captures[Item: Model]:
+    def __init__(self, server: Server, route: str, kind: type[Item]) -> None:
         self._server, self._route, self._kind = server, route, kind
         self._returned: set[str] = set()
         self._lock = threading.Lock()
 
-    def all(self) -> list[_Item]:
+    def all(self) -> list[Item]:
         """Returns all items, once those that are due have come."""
         self._server.ask("clock", {"seconds": 0})
         page = self._server.ask(self._route)
@@ -60,15 +55,15 @@ class Captures(Generic[_Item]):
                                "share a node among fewer tests")
         return [self._kind.model_validate(x) for x in page["items"]]
 
-    def wait_for(self, wanted: str, select: Callable[[list[_Item]], dict[str, _Entry]],
-                 seconds: float) -> _Entry:
+    def wait_for[Entry](self, wanted: str, select: Callable[[list[Item]], dict[str, Entry]],
+                        seconds: float) -> Entry:
         """Returns the first entry that no earlier wait has returned.
 
         `select` picks the wanted entries from the items, each under a key that its repeats share.
         """
         __tracebackhide__ = True  # pytest then shows the line of the test.
         deadline = time.monotonic() + seconds
-        items: list[_Item] = []
+        items: list[Item] = []
         after = wait = 0
         while True:
             page = self._server.ask(f"{self._route}?after={after}&wait={wait}")

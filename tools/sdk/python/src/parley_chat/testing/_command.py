@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import unquote
 
-_IMAGE = "parley:0.6.0"
+_IMAGE = "parley:0.7.0"
 
 
 class Command(NamedTuple):

@@ -1,7 +1,5 @@
 """The fixture `parley`. pytest loads this module wherever the library is installed."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from typing import Any
