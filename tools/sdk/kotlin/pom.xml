@@ -2,7 +2,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>parley</groupId>
   <artifactId>parley-chat</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <description>Chat with Parley from Android and the JVM.</description>
   <licenses>
     <license>
@@ -12,6 +12,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- Android needs Java 8 bytecode. -->
     <maven.compiler.release>8</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <kotlin.compiler.jvmTarget>1.8</kotlin.compiler.jvmTarget>
@@ -19,29 +20,14 @@
     <!-- The daemon would outlive the build. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <kotlin.version>2.5.0</kotlin.version>
-    <!-- An app's compiler reads only libraries of its own Kotlin version and the next. So a higher version of these
-         three, or of kotlinx.serialization, would break apps on Kotlin 2.1. -->
-    <kotlin.compiler.languageVersion>2.2</kotlin.compiler.languageVersion>
-    <kotlin.compiler.apiVersion>2.2</kotlin.compiler.apiVersion>
-    <kotlin.stdlib.version>2.2.21</kotlin.stdlib.version>
+    <okhttp.version>5.5.1</okhttp.version>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>org.jetbrains.kotlin</groupId>
-        <artifactId>kotlin-bom</artifactId>
-        <version>${kotlin.stdlib.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-stdlib</artifactId>
+      <version>${kotlin.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jetbrains.kotlinx</groupId>
@@ -51,13 +37,13 @@
     <dependency>
       <groupId>org.jetbrains.kotlinx</groupId>
       <artifactId>kotlinx-serialization-json-jvm</artifactId>
-      <version>1.9.0</version>
+      <version>1.13.0</version>
     </dependency>
-    <!-- Version 5 has one artifact for the JVM and another for Android. An app may raise it. -->
+    <!-- Gradle resolves this to okhttp-android or okhttp-jvm. For Maven it is empty: see the profile below. -->
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
       <artifactId>okhttp</artifactId>
-      <version>4.12.0</version>
+      <version>${okhttp.version}</version>
     </dependency>
     <!-- SqliteStore is compiled against these stubs. An app has the real classes. -->
     <dependency>
@@ -80,11 +66,28 @@
     </dependency>
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>mockwebserver</artifactId>
-      <version>4.12.0</version>
+      <artifactId>mockwebserver3</artifactId>
+      <version>${okhttp.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Maven activates this in an app's build too. Gradle ignores it, so Android gets no duplicate classes. -->
+    <profile>
+      <id>okhttp-for-maven</id>
+      <activation>
+        <jdk>[1,)</jdk>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.squareup.okhttp3</groupId>
+          <artifactId>okhttp-jvm</artifactId>
+          <version>${okhttp.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 
   <build>
     <plugins>
@@ -98,7 +101,6 @@
           </compilerPlugins>
           <args>
             <arg>-Werror</arg>
-            <arg>-Xsuppress-version-warnings</arg>
           </args>
         </configuration>
         <executions>
@@ -141,7 +143,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>animal-sniffer-maven-plugin</artifactId>
-        <version>1.29.1</version>
+        <version>1.30.1</version>
         <configuration>
           <signature>
             <groupId>net.sf.androidscents.signature</groupId>

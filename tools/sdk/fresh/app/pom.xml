@@ -7,7 +7,7 @@
     <dependency>
       <groupId>parley</groupId>
       <artifactId>parley-chat</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
     </dependency>
   </dependencies>
   <build>

@@ -119,7 +119,7 @@ internal data class Http(
                 waiting.resumeWithException(NetworkException("$url: $e", e))
 
             override fun onResponse(call: Call, response: Response) = try {
-                val bytes = response.use { it.body?.bytes() } ?: ByteArray(0)
+                val bytes = response.use { it.body.bytes() }
                 val pause = (response.header("Retry-After")?.toIntOrNull() ?: 0) * 1000L
                 val error = if (response.isSuccessful) null else errorOf(url.host, response.code, bytes, pause)
                 waiting.resumeWith(error?.let { Result.failure(it) } ?: Result.success(bytes))

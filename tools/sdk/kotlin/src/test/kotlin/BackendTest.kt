@@ -1,9 +1,9 @@
 package parley.chat
 
+import mockwebserver3.MockResponse
+import mockwebserver3.MockWebServer
+import mockwebserver3.SocketEffect
 import okhttp3.RequestBody.Companion.toRequestBody
-import okhttp3.mockwebserver.MockResponse
-import okhttp3.mockwebserver.MockWebServer
-import okhttp3.mockwebserver.SocketPolicy
 import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.Assertions.assertArrayEquals
 import org.junit.jupiter.api.Assertions.assertEquals
@@ -19,7 +19,7 @@ import java.net.InetAddress
 
 class BackendTest {
     private val server = MockWebServer()
-    private val broken = MockResponse().setSocketPolicy(SocketPolicy.DISCONNECT_AFTER_REQUEST)
+    private val broken = MockResponse.Builder().onResponseStart(SocketEffect.CloseSocket()).build()
 
     private fun scripted(vararg answers: MockResponse): Backend {
         answers.forEach(server::enqueue)
@@ -28,7 +28,7 @@ class BackendTest {
     }
 
     @AfterEach
-    fun stop() = server.shutdown()
+    fun stop() = server.close()
 
     @Test
     fun `a refusal has the code and text of the node`() = scene {
@@ -47,12 +47,12 @@ class BackendTest {
 
     @Test
     fun `a send is repeated under one key`() = scene {
-        val sent = MockResponse().setBody("""{"conversation": "00", "seq": 1, "time": 2}""")
-        val backend = scripted(broken, MockResponse().setResponseCode(503), sent)
+        val sent = MockResponse(body = """{"conversation": "00", "seq": 1, "time": 2}""")
+        val backend = scripted(broken, MockResponse(code = 503), sent)
         assertEquals(1, backend.sendMessage("@ada", SendMessageBody(text = "hi")).seq)
         val requests = List(3) { server.takeRequest() }
-        assertEquals(1, requests.map { it.getHeader("Idempotency-Key")!! }.distinct().size)
-        assertEquals("""{"text":"hi"}""", requests.last().body.readUtf8())
+        assertEquals(1, requests.map { it.headers["Idempotency-Key"]!! }.distinct().size)
+        assertEquals("""{"text":"hi"}""", requests.last().body?.utf8())
     }
 
     @Test
@@ -62,7 +62,7 @@ class BackendTest {
         assertThrows<NetworkException> { backend.revokeDevice("00") }
         assertThrows<IllegalArgumentException> { backend.revokeDevice("..") }
         assertEquals(2, server.requestCount)
-        assertEquals("/v1/devices/a%2Fb%3Fc", server.takeRequest().path)
+        assertEquals("/v1/devices/a%2Fb%3Fc", server.takeRequest().target)
     }
 
     @Test
@@ -70,7 +70,7 @@ class BackendTest {
         val header = """"conversation": "00", "seq": 1, "ordinal": 1, "time": 2, "sender": "a", "sender_id": "01""""
         val messages = """[{$header, "type": "hologram"}, {$header, "type": "message", "alert": "sing", "later": 1}]"""
         val page = """{"conversation": "00", "head": 2, "first": 0, "later": {}, "messages": $messages}"""
-        val (unknown, known) = scripted(MockResponse().setBody(page)).listMessages("00").messages
+        val (unknown, known) = scripted(MockResponse(body = page)).listMessages("00").messages
         assertEquals("hologram", (unknown as UnknownMessage).type)
         assertEquals("sing", (known as ContentMessage).alert)
     }

@@ -25,7 +25,7 @@ internal class Command(setup: File?, options: List<String>, command: List<String
     val operatorUrl = values["{operator_port}"]?.let { "http://127.0.0.1:$it" }
 }
 
-private const val IMAGE = "parley:0.6.0"
+private const val IMAGE = "parley:0.7.0"
 
 private fun installedServer(env: Map<String, String>): List<String> {
     val folders = System.getenv("PATH").orEmpty().split(File.pathSeparator)
