@@ -44,7 +44,7 @@ class FileStore(private val folder: File) : Store {
     }
 
     override fun close() {
-        if (hasOldRows) runCatching(::writeSnapshot) // After a failure, `open` writes it.
+        if (hasOldRows) runCatching(::writeSnapshot).getOrDefault(Unit) // After a failure, `open` writes it.
         hasOldRows = false
         lock.close()
     }

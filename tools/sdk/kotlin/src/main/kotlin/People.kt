@@ -111,9 +111,9 @@ internal class People(session: Session, private val rows: Rows, private val medi
         return session.history(place.conversation, fields + mapOf("from" to place.seq, "shared" to true))?.people
     }
 
-    private fun placesOf(id: String, records: List<Message>, members: List<String>) = buildMap {
-        for (x in records) for (name in x.names) getOrPut(name) { Place(id, x.seq.takeIf { it > 0 }) }
-        for (name in members) getOrPut(name) { Place(id, null) }
+    private fun placesOf(id: String, records: List<Message>, members: List<String>) = buildMap<String, Place> {
+        for (x in records) for (name in x.names) putIfAbsent(name, Place(id, x.seq.takeIf { it > 0 }))
+        for (name in members) putIfAbsent(name, Place(id, null))
     }
 
     private fun want(places: Map<String, Place>) {

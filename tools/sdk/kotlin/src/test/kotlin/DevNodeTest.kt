@@ -24,7 +24,7 @@ object KilledTestProcess {
     @JvmStatic
     fun main(arguments: Array<String>) {
         println(DevNode.Builder().start().dataDir)
-        readln()
+        System.`in`.read()
     }
 }
 

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Assertions.assertFalse
 import org.junit.jupiter.api.Assertions.assertTrue
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.assertThrows
+import org.junit.jupiter.api.fail
 import org.junit.jupiter.api.io.TempDir
 import parley.chat.model.CreateRoomBody
 import parley.chat.model.EditMessageBody
@@ -25,7 +26,7 @@ class SealedTest {
 
     /** The node's own refusal has another text. */
     private suspend fun assertRefusedHere(call: suspend () -> Any) =
-        assertEquals(sealedOnly().message, assertThrows<RefusedException> { call() }.message)
+        assertEquals(sealedOnly().message, assertThrows<RefusedException> { fail("it returned ${call()}") }.message)
 
     @Test
     fun `no route takes plain content for a sealed room`() = scene {
