@@ -1,8 +1,7 @@
 #!/bin/sh
-# Installs libraft 0.22.1 for ARCH on Debian 12, which has an older one. It comes from the backports,
+# Installs libraft 0.22.1 on Debian 12, which has an older one. It comes from the backports,
 # or else is built from Debian 13's source package. tools/install-packages calls this as root.
 set -eu
-arch=${1:?names no architecture}
 export DEBIAN_FRONTEND=noninteractive
 # shellcheck disable=SC2016  # That is apt's own notation.
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Codename: bookworm' | head -n 1)
@@ -21,17 +20,15 @@ apt_of_list() {
 
 echo "deb $mirror bookworm-backports main" >sources.list
 if apt_of_list update &&
-  apt_of_list install -y --no-install-recommends -t bookworm-backports "libraft-dev:$arch=0.22.1-*"; then
+  apt_of_list install -y --no-install-recommends -t bookworm-backports "libraft-dev=0.22.1-*"; then
   exit 0
 fi
 
 echo "The backports have no libraft 0.22.1, so it is built from Debian 13's source package."
-apt-get install -qq -y --no-install-recommends build-essential debhelper "libuv1-dev:$arch" \
-  python3-sphinx
+apt-get install -qq -y --no-install-recommends build-essential debhelper libuv1-dev python3-sphinx
 echo "deb-src $mirror trixie main" >sources.list
 apt_of_list update
 apt_of_list -o APT::Sandbox::User=root source raft
-# Its list of dependencies does not allow for a cross build.
 (cd raft-0.22.1 && DEB_BUILD_OPTIONS=nocheck \
-  dpkg-buildpackage --host-arch "$arch" --no-check-builddeps --build=binary --no-sign)
+  dpkg-buildpackage --no-check-builddeps --build=binary --no-sign)
 apt-get install -qq -y --no-install-recommends ./libraft0_*.deb ./libraft-dev_*.deb
