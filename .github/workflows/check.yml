@@ -26,7 +26,7 @@ jobs:
         with:
           fetch-depth: 0 # The static checks compare with the last release.
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2 # For Python, Node.js, Java, Dart and actionlint.
+      - uses: mamba-org/setup-micromamba@v2 # For GCC, CMake, Python, Node.js, Java, Dart and actionlint.
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none

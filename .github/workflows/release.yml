@@ -1,4 +1,4 @@
-# Builds and checks a release for both architectures, and publishes nothing: docs/internals/releasing.md.
+# Builds and checks a release on each architecture, and publishes nothing: docs/internals/releasing.md.
 name: Release
 
 on:
@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2 # For the system with an old glibc.
+      - uses: mamba-org/setup-micromamba@v2 # For GCC, CMake, Python, Node.js and Java.
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none

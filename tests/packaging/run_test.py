@@ -109,7 +109,7 @@ class RunTest(unittest.TestCase):
         for script in ("run", "check"):
             done = self.call(clone / script)
             self.assertEqual(done.returncode, 1)
-            self.assertRegex(done.stderr, r"\A.*\nInstall.*Docker or Podman.*\n\Z")
+            self.assertRegex(done.stderr, r"\A.*\n.*install.*Docker or Podman.*\n\Z")
         self.assertEqual(sorted(self.place.rglob("*")), before)
 
 

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Runs a command in a clone of this repository on a bare Debian. Needs root and debootstrap.
+# Runs a command in a clone of this repository on a bare Debian. Needs root, debootstrap and
+# micromamba, which is the only program that the system gets besides git.
 #
 #   tools/checks/bare.sh trixie ROOT HEAD ./check
 #
@@ -22,6 +23,7 @@ if [ ! -e "$root/parley" ]; then
   printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$root/usr/sbin/policy-rc.d"
   git init --quiet "$root/parley"
 fi
+install "$(command -v micromamba)" "$root/usr/bin/micromamba"
 git -C "$root/parley" fetch --quiet "$PWD" HEAD
 git -C "$root/parley" checkout --quiet --force --detach "$commit"
 

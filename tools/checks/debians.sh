@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs ./run and ./check of the last commit on a bare Debian 12 and 13. Needs root and debootstrap.
+# Runs ./run and ./check of the last commit on a bare Debian 12 and 13. Needs what bare.sh needs.
 #
 #   tools/checks/debians.sh FOLDER             both; systems that are in the folder are used again
 #   tools/checks/debians.sh FOLDER trixie      one

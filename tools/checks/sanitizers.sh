@@ -5,6 +5,7 @@
 #   sudo tools/checks/sanitizers.sh threads     the swarm against nodes under ThreadSanitizer
 set -eu
 cd "$(dirname "$0")/../.."
+PATH=$(tools/with-toolchain.sh printenv PATH)
 jobs=$(tools/jobs.sh)
 
 address() {

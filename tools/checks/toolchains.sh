@@ -1,10 +1,12 @@
 # shellcheck shell=sh
-# Source this file in the repository's root. Where the system lacks Node.js 26, Java 25 or
-# Maven 3.10, as Debian does, it installs them into build/toolchains and puts them on the PATH.
+# Source this file in the repository's root. Where the system lacks GCC 16, CMake 4.4, Node.js 26,
+# Java 25 or Maven 3.10, as Debian does, it installs them into build/toolchains and puts them on
+# the PATH.
 
 toolchains=$PWD/build/toolchains
 maven=3.10.3
 PATH=$toolchains/apache-maven-$maven/bin:$toolchains/conda/bin:$PATH
+PATH=$(tools/with-toolchain.sh printenv PATH) || exit
 
 # Succeeds if the first version number that the command prints is at least $1.
 has_version() {

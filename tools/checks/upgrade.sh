@@ -14,6 +14,7 @@ set -eu
 before=
 [ "${1-}" != --parleyd ] || before=$(realpath -e "${2:?names no file}")
 cd "$(dirname "$0")/../.."
+PATH=$(tools/with-toolchain.sh printenv PATH)
 
 if [ -z "$before" ]; then
   place=${PARLEY_BEFORE:-${XDG_CACHE_HOME:-$HOME/.cache}/parley-before}

@@ -12,8 +12,8 @@ for name in ${PARLEY_ENGINE:-docker podman}; do
   if about=$("$name" info 2>/dev/null); then engine=$name && break; fi
 done
 if [ -z "$engine" ]; then
-  echo "Parley builds on Debian 12 and 13, or with libraft 0.22.1 and CAF 0.17.6, or in a container." >&2
-  echo "Install and start ${PARLEY_ENGINE:-Docker or Podman}, and run this again." >&2
+  "$root/tools/builds-natively.sh" --explain || :
+  echo "To build in a container, install and start ${PARLEY_ENGINE:-Docker or Podman}." >&2
   exit 1
 fi
 
@@ -36,7 +36,8 @@ warn_of_little_memory() {
 build_image() { # STAGE
   warn_of_little_memory
   "$engine" build --target "$1" --tag "parley-$1" \
-    ${PARLEY_BASE_IMAGE:+--build-arg "BASE=$PARLEY_BASE_IMAGE"} "$root" && return
+    ${PARLEY_BASE_IMAGE:+--build-arg "BASE=$PARLEY_BASE_IMAGE"} \
+    ${PARLEY_MICROMAMBA_IMAGE:+--build-arg "MICROMAMBA=$PARLEY_MICROMAMBA_IMAGE"} "$root" && return
   # Only now, because Docker's client needs no buildx with Podman's engine.
   if [ "$engine" = docker ] && ! docker buildx version >/dev/null 2>&1; then
     echo "The build needs Docker's buildx plugin. Install docker-buildx, and run this again."
