@@ -1,27 +1,30 @@
-# Builds Parley from a clone, for amd64 or arm64. docs/operate/install.md has more.
+# Builds Parley from a clone, for the builder's architecture. docs/operate/install.md has more.
 #
-#   docker build --tag parley:0.6.0 .                       the image
+#   docker build --tag parley:0.7.0 .                       the image
 #   docker build --target packages --output ~/parley .      the packages of the server and two SDKs
 
 # Debian 12 or 13.
 ARG BASE=debian:12
+# An image with /bin/micromamba, which installs the toolchains that Debian lacks.
+ARG MICROMAMBA=docker.io/mambaorg/micromamba:2
 
-# Compiles on the builder's own processor, also for the other architecture.
-# Buildah 1.28 has no BUILDPLATFORM here, and calls it local.
-FROM --platform=${BUILDPLATFORM:-local} $BASE AS compiler
-ARG TARGETARCH
-ENV PARLEY_ARCH=$TARGETARCH LANG=C.UTF-8
+FROM $MICROMAMBA AS micromamba
+
+FROM $BASE AS compiler
+ENV LANG=C.UTF-8
 WORKDIR /parley
 COPY tools/install-packages tools/install-libraft.sh tools/packages.txt tools/
 RUN tools/install-packages git socat tini
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY tools/with-toolchain.sh tools/
+RUN tools/with-toolchain.sh micromamba clean --all --force-pkgs-dirs --yes
+ENV PATH=/parley/build/toolchains/cxx/bin:$PATH
 ENTRYPOINT ["tini", "--"]
 
 # ./run and ./check mount the clone into these two.
 FROM compiler AS run
 
 FROM compiler AS check
-# It installs Python, Node.js and Java, because Debian's are too old for the checks.
-COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/checks/packages.txt tools/checks/
 RUN tools/install-packages tools/checks/packages.txt
 
@@ -37,7 +40,8 @@ RUN --mount=type=cache,target=/ccache CCACHE_DIR=/ccache packaging/build.sh \
   && rm -r build-packages/source build-packages/*.buildinfo build-packages/*.changes
 
 FROM compiler AS sdks
-RUN tools/install-packages nodejs npm python3-venv
+RUN micromamba create --yes --quiet --prefix /opt/node --override-channels --channel conda-forge nodejs=26
+ENV PATH=/opt/node/bin:$PATH
 COPY . .
 RUN mkdir build-packages && packaging/libraries.sh build-packages javascript python
 
@@ -60,6 +64,6 @@ ENV PATH=/usr/bin:/bin PARLEY_DATA_DIR=/var/lib/parley PARLEY_LISTEN=0.0.0.0:771
 EXPOSE 7710
 VOLUME /var/lib/parley
 HEALTHCHECK --interval=10s --start-period=600s CMD ["/usr/bin/parleyctl", "health"]
-LABEL org.opencontainers.image.title=Parley org.opencontainers.image.version=0.6.0 \
+LABEL org.opencontainers.image.title=Parley org.opencontainers.image.version=0.7.0 \
   org.opencontainers.image.licenses=Apache-2.0
 ENTRYPOINT ["/usr/bin/parleyd"]

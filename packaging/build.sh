@@ -1,10 +1,10 @@
 #!/bin/sh
 # Makes the Debian packages, the tarball, the wheel and the npm package of the server for this
-# release of Debian, in build-packages/. The Dockerfile cross-compiles them by setting PARLEY_ARCH.
+# release of Debian, in build-packages/.
 set -eu
 cd "$(dirname "$0")/.."
 tools/install-packages packaging/packages.txt
-arch=${PARLEY_ARCH:-$(dpkg --print-architecture)}
+PATH=$(tools/with-toolchain.sh printenv PATH)
 
 # dpkg-buildpackage writes into its source tree and beside it, so it gets a copy.
 out=$PWD/build-packages
@@ -26,10 +26,8 @@ sed -i "1s/)/+$when~deb$(cut -d . -f 1 /etc/debian_version))/" "$out/source/debi
 
 jobs=$(tools/jobs.sh)
 export DEB_BUILD_OPTIONS="nocheck ${DEB_BUILD_OPTIONS-}"
-# Another compiler on the PATH would link libraries that the packages cannot depend on.
-(cd "$out/source" && PATH=/usr/sbin:/usr/bin:/sbin:/bin \
-  dpkg-buildpackage --host-arch "$arch" --jobs="$jobs" --build=binary --no-sign --no-pre-clean)
+(cd "$out/source" && dpkg-buildpackage --jobs="$jobs" --build=binary --no-sign --no-pre-clean)
 lintian --allow-root --fail-on error "$out"/parleyd_*.deb "$out"/*-clients_*.deb "$out"/lib*.deb
-LD_LIBRARY_PATH=$(packaging/library-path.sh) packaging/tarball.sh "$out"
+packaging/tarball.sh "$out"
 packaging/server/pack.sh "$out"
 find "$out" -maxdepth 1 -name '*.deb' -o -name '*gz' -o -name '*.whl' | sort

@@ -1,7 +1,7 @@
 # One node for this machine: docker compose up, then open http://127.0.0.1:7710
 services:
   parley:
-    image: parley:0.6.0
+    image: parley:0.7.0
     pull_policy: never
     restart: unless-stopped
     read_only: true

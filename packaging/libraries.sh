@@ -9,7 +9,8 @@ shift
 [ $# != 0 ] || set -- javascript python kotlin
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT
-"$(dirname "$0")/copy-sources.sh" "$place"
+root=$(realpath "$(dirname "$0")/..")
+"$root/packaging/copy-sources.sh" "$place"
 
 for language; do
   cd "$place"
@@ -17,7 +18,7 @@ for language; do
     javascript) npm pack --loglevel warn --pack-destination "$out" ./web/client ;;
     python)
       cp LICENSE tools/sdk/python
-      /usr/bin/python3 -m venv venv
+      "$root/tools/python" -m venv venv
       venv/bin/pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" \
         tools/sdk/python
       ;;

@@ -30,8 +30,7 @@ image() {
 }
 
 sbom() {
-  bill=$(LD_LIBRARY_PATH=$(packaging/library-path.sh) \
-    packaging/sbom.py build-packages/source/obj-"$(uname -m)"-* --image "$image")
+  bill=$(packaging/sbom.py build-packages/source/obj-"$(uname -m)"-* --image "$image")
   printf '%s\n' "$bill" >"$out/parley-$version-$(dpkg --print-architecture).cdx.json"
 }
 
@@ -58,7 +57,7 @@ if [ $# = 0 ]; then
   set -- $steps
 fi
 
-tools/install-packages git iproute2 mmdebstrap python3-venv runc skopeo systemd-container umoci unzip
+tools/install-packages git iproute2 mmdebstrap runc skopeo systemd-container umoci unzip
 # shellcheck source=tools/checks/toolchains.sh
 . tools/checks/toolchains.sh
 mkdir -p "$out"

@@ -24,6 +24,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
+TOOLCHAINS = f"{(ROOT / 'build/toolchains').resolve()}/"
 OWN_LICENSE = [{"license": {"id": "Apache-2.0"}}]
 
 # The short names of Debian's copyright files that are unambiguous in SPDX, apart from GNU's.
@@ -114,15 +115,20 @@ def packages_with(files: set[str]) -> list[Json]:
     return debian_packages(pathlib.Path("/"), sorted(set(owners.values())))
 
 
-def compiler_of(build: pathlib.Path) -> tuple[str, Json]:
-    """Returns the directory in which GCC is installed, and its runtime libraries as a component."""
+def compiler_of(build: pathlib.Path) -> tuple[str, str]:
+    """Returns the directory in which GCC is installed, and its version."""
     program, = re.findall(r"(?m)^CMAKE_CXX_COMPILER:\w+=(.*)",
                           (build / "CMakeCache.txt").read_text())
     # This is PREFIX/lib/gcc/TARGET/VERSION/libgcc.a.
     libgcc = pathlib.Path(output(program, "-print-libgcc-file-name").strip()).resolve()
-    return f"{libgcc.parents[4]}/", component(
-        "generic", "gcc", libgcc.parent.name,
-        licenses=[{"expression": "GPL-3.0-or-later WITH GCC-exception-3.1"}])
+    return f"{libgcc.parents[4]}/", output(program, "-dumpfullversion").strip()
+
+
+def part_of_gcc(file: str, version: str) -> Json:
+    """A shared library is a component of its own, because the packages contain it."""
+    name, is_shared, _ = os.path.basename(file).partition(".so.")
+    return component("generic", name if is_shared else "gcc", version,
+                     licenses=[{"expression": "GPL-3.0-or-later WITH GCC-exception-3.1"}])
 
 
 def libraries_of(build: pathlib.Path, program: str) -> Iterator[Json]:
@@ -135,21 +141,21 @@ def libraries_of(build: pathlib.Path, program: str) -> Iterator[Json]:
                             (build / "CMakeCache.txt").read_text())
         own = tuple(os.path.realpath(x) + "/" for x in (ROOT, build, *source))
         return {x for x in (os.path.realpath(build / y) for y in set(paths))
-                if not x.startswith(own)}
+                if not x.startswith(own) or x.startswith(TOOLCHAINS)}
 
     inputs = ninja("inputs", program).splitlines()
     records = ninja("deps", *(x for x in inputs if x.endswith((".o", ".gch", ".pch"))))
     loaded = output("ldd", build / "bin" / program)
     if lacks := re.search(r"(\S+)(: deps| =>) not found", records + loaded):
         raise UnknownError(f"{program} is not built on this system: {lacks[1]} is missing")
-    prefix, gcc = compiler_of(build)
+    prefix, version = compiler_of(build)
     for linkage, paths in (("dynamic", re.findall(r"(/.*) \(0x", loaded)),
                            ("static", [x for x in inputs if x.endswith(".a")]),
                            ("headers", re.findall(r"(?m)^    (.+)", records))):
         files = foreign(paths)
         if prefix != "/usr/" and (of_gcc := {x for x in files if x.startswith(prefix)}):
             files -= of_gcc  # Debian has not installed this compiler.
-            yield noted(gcc, "linkage", linkage)
+            yield from (noted(part_of_gcc(x, version), "linkage", linkage) for x in of_gcc)
         for package in packages_with(files):
             yield noted(package, "linkage", linkage)
 

@@ -22,7 +22,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: parleyd
-          image: registry.example.org/parley:0.6.0
+          image: registry.example.org/parley:0.7.0
           env:
             - {name: PARLEY_ALLOW_PLAINTEXT, value: "yes"}  # The Ingress ends TLS.
             - {name: PARLEY_TRUSTED_PROXY, value: 10.0.0.0/8}  # Where its pods are.

@@ -22,8 +22,8 @@ mkdir -p tarball files/bin files/libexec files/lib
 tar --extract --strip-components 1 --directory tarball --file "$tarball"
 cp tarball/bin/parleyd tarball/bin/parleyctl tarball/bin/.parley-loader files/bin
 cp tarball/libexec/parleyd tarball/libexec/parleyctl files/libexec
-libraries=$("$templates/../loaded-libraries.sh" tarball/libexec/parleyd tarball/libexec/parleyctl)
-echo "$libraries" | grep tarball/libexec/ | xargs ln --target-directory files/lib
+loaded=$(ldd tarball/libexec/parleyd tarball/libexec/parleyctl)
+echo "$loaded" | awk '$3 ~ /libexec/ { print $3 }' | sort -u | xargs ln --target-directory files/lib
 mv tarball/lib/glibc files/lib
 documents=tarball/share/doc/parleyd
 mv $documents/licenses files

@@ -1,7 +1,8 @@
 #!/bin/sh
-# Builds the Dockerfile on the base of base_image.sh. The arguments go to `buildah build`.
+# Builds the Dockerfile on local images. The arguments go to `buildah build`.
 set -eu
 cd "$(dirname "$0")/../.."
-base=${PARLEY_BASE_IMAGE:-$(tests/packaging/base_image.sh "$(dpkg --print-architecture)")}
+base=${PARLEY_BASE_IMAGE:-$(tests/packaging/base_image.sh)}
+micromamba=${PARLEY_MICROMAMBA_IMAGE:-$(tests/packaging/micromamba_image.sh)}
 exec buildah build --isolation chroot --layers --format docker --pull-never --build-arg BASE="$base" \
-  "$@" .
+  --build-arg MICROMAMBA="$micromamba" "$@" .

@@ -37,6 +37,12 @@ class InstallTest(Installed):
         self.addCleanup(node.kill)
         self.assertEqual(manager.recv(100), b"READY=1\nSTATUS=on its own")
 
+    def test_the_programs_load_the_runtime_libraries_of_this_prefix(self) -> None:
+        for name in PROGRAMS:
+            loaded = output_of("ldd", self.prefix / "bin" / name)
+            for library in "libstdc++.so.6", "libgcc_s.so.1":
+                self.assertIn(f"{library} => {self.prefix}/lib/parleyd/{library} ", loaded)
+
     def test_a_node_takes_every_default_of_the_commented_file(self) -> None:
         text = (self.prefix / "share/doc/parleyd/examples/parley.toml").read_text()
         self.assertNotRegex(text, r"(?m)^[^#\n]")

@@ -33,6 +33,13 @@ echo "That took $SECONDS s"
 grep -e 'newly installed' -e 'additional disk' -e 'chat is at' apt.log
 dpkg-query --show --showformat '${Package}: ${Installed-Size} KiB; ${Depends}\n' 'parleyd*'
 
+echo '== The programs bring their own libstdc++, and other programs keep that of Debian'
+grep -m 1 /usr/lib/parleyd/libstdc++ "/proc/$(pid_of_node)/maps"
+ldd /usr/bin/parley | grep /usr/lib/parleyd-clients/libstdc++
+ldd /usr/bin/apt-get | grep 'libstdc++.*-linux-gnu/'
+grep -l 'GCC RUNTIME LIBRARY EXCEPTION' /usr/share/doc/parleyd/licenses/gcc
+grep -l 'GCC RUNTIME LIBRARY EXCEPTION' /usr/share/doc/parleyd-clients/licenses/gcc
+
 echo '== The service is confined, and can still take port 443 and make backups'
 [ "$(stat -c %U:%a /var/lib/parley)" = parley:700 ]
 [ "$(stat -c %U "/proc/$(pid_of_node)")" = parley ]
@@ -71,16 +78,23 @@ grep 'one node after the other' apt.log
 echo '== A removal stops the node and keeps the data'
 apt remove parleyd
 [ "$(pid_of_node)" = 0 ]
+parley --version
 apt install ./parleyd_*.deb
 has_the_message
 
-echo '== The package of the library brings all that a bot needs'
-apt install g++ ./libparley-client-dev_*.deb
+echo '== The package of the library brings all that a bot needs, except GCC 16'
+apt install ./libparley-client-dev_*.deb
 sed -n 's|^//   ||p' /usr/include/parley/tools/client/client.hpp >bot.cpp
 # shellcheck disable=SC2046  # They are several words.
-g++ -std=c++20 bot.cpp -o bot $(pkg-config --cflags --libs parley-client)
+/opt/tools/with-toolchain.sh g++ -std=c++23 bot.cpp -o bot $(pkg-config --cflags --libs parley-client)
 parley --user bob listen --seconds 1
 ./bot &
+parley --user bob listen --count 1 --seconds 30 | grep 'ada: hello'
+kill $!
+
+echo '== Without the compiler, the bot runs with the libraries of parleyd-clients'
+umount /opt
+LD_LIBRARY_PATH=/usr/lib/parleyd-clients ./bot &
 parley --user bob listen --count 1 --seconds 30 | grep 'ada: hello'
 kill $!
 

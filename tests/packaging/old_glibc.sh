@@ -14,7 +14,7 @@ command -v micromamba >/dev/null || { echo "old_glibc: install micromamba" >&2 &
 
 tools=$PWD/build-roots/glibc-2.34
 [ -d "$tools" ] || micromamba create --yes --quiet --prefix "$tools" --override-channels \
-  --channel conda-forge sysroot_linux-64=2.34 bash coreutils nodejs=20 openssl python=3.11
+  --channel conda-forge sysroot_linux-64=2.34 bash coreutils nodejs=26 openssl python=3.14
 ln -sf bash "$tools/bin/sh"
 root=$(mktemp -d)
 trap 'rm -rf --one-file-system "$root"' EXIT

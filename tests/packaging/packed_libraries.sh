@@ -27,7 +27,7 @@ exec 3<started
 read -r line <&3
 url=http://$(echo "$line" | grep -o '127\.0\.0\.1:[0-9]*')
 
-/usr/bin/python3 -m venv venv
+"$sdk/../python" -m venv venv
 venv/bin/pip install --quiet --disable-pip-version-check "$release"/parley_chat-*-py3-none-any.whl
 sends Python 1 venv/bin/python "$sdk/fresh/send.py"
 venv/bin/parley-convert --help >/dev/null

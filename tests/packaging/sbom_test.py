@@ -113,17 +113,21 @@ class Bill(unittest.TestCase):
     def test_it_has_each_library_that_a_program_loads(self):
         for program in "parleyd", "parleyctl", "parley", "parley-swarm":
             dynamic = self.below(f"generic/{program}", "dynamic")
-            gcc = dynamic.pop("gcc", None)  # It is listed if Debian has not installed it.
-            listed = dynamic.values()
+            listed = [x for x in dynamic.values() if x["purl"].startswith("pkg:deb/")]
+            of_gcc = [x for x in dynamic.values() if x not in listed]
             names = [debian_name(x) for x in listed]
             files = {os.path.realpath(x) for x in output_of("dpkg", "-L", *names).splitlines()
                      if ".so" in x}
             loaded = {os.path.realpath(x) for x in output_of("ldd", BIN / program).split()
                       if x.startswith("/")}
             self.assertGreater(len(loaded), 5)
-            of_gcc = ("libstdc++.", "libgcc_s.", "libatomic.") if gcc else ()
-            self.assertEqual({x for x in loaded - files
-                              if not os.path.basename(x).startswith(of_gcc)}, set(), program)
+            self.assertCountEqual([os.path.basename(x).partition(".so")[0] for x in loaded - files],
+                                  [x["name"] for x in of_gcc], program)
+            for x in of_gcc:
+                self.assertIn(x["name"], ("libstdc++", "libgcc_s", "libatomic"))
+                self.assertGreaterEqual(int(x["version"].partition(".")[0]), 16)
+                self.assertEqual(x["licenses"],
+                                 [{"expression": "GPL-3.0-or-later WITH GCC-exception-3.1"}])
             self.assertCountEqual(output_of("dpkg-query", "-Wf", "${Version}\n", *names).split(),
                                   [x["version"] for x in listed])
 

@@ -1,14 +1,13 @@
 #!/bin/sh
 # Tries the wheel and the npm package of a release on a bare Debian that has pip and npm, as a user
-# who has neither root nor the checkout. Needs root, mmdebstrap and systemd-container.
-# Packages for another architecture also need qemu-user-static, registered with the kernel.
+# who has neither root nor the checkout. Needs root, micromamba, mmdebstrap and systemd-container.
 #
 #   tests/packaging/server.sh bookworm build-release
 set -eu
 suite=${1:?names no release of Debian} release=$(realpath "${2:?names no folder}")
 cd "$(dirname "$0")/../.."
-arch=$(dpkg-deb --field "$release"/parleyd_*.deb Architecture)
-root=$(tests/packaging/root.sh "$suite" npm,python3-venv "$arch")
+root=$(tests/packaging/root.sh "$suite" ca-certificates)
+runtimes=$(tests/packaging/runtimes.sh)
 place=$(mktemp -d)
 trap 'rm -rf --one-file-system "$place"' EXIT
 chmod 1777 "$place"
@@ -19,15 +18,13 @@ inside() { # COMMAND OPTIONS-OF-NSPAWN...
   shift
   systemd-nspawn --quiet --directory "$root" --read-only --register=no --keep-unit --as-pid2 \
     --console=pipe --link-journal=no --timezone=off --bind-ro "$release:/mnt" --bind "$place:/tmp" \
-    --setenv HOME=/tmp --chdir /tmp "$@" \
+    --bind-ro "$runtimes:/opt" --setenv PATH=/opt/bin:/usr/bin --setenv HOME=/tmp --chdir /tmp "$@" \
     setpriv --reuid nobody --regid nogroup --clear-groups timeout 900 sh -c "$command" </dev/null
 }
 
-set -- --private-network --tmpfs /usr/share/zoneinfo
-# The pip of Debian 13 does not start without certificates.
-[ "$suite" != bookworm ] || set -- "$@" --tmpfs /etc/ssl --tmpfs /usr/lib/ssl
 echo '== Both packages work with nothing else'
-inside 'python3 server_test.py /mnt' "$@"
+inside 'python3 server_test.py /mnt' \
+  --private-network --tmpfs /usr/share/zoneinfo --tmpfs /etc/ssl --tmpfs /usr/lib/ssl
 
 # The quickstart downloads other packages, so it finds and trusts registries as this system does.
 authorities=/etc/ssl/certs/ca-certificates.crt

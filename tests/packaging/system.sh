@@ -1,6 +1,6 @@
 #!/bin/sh
 # Tries the Debian packages and the tarball on a bare Debian that boots with systemd.
-# Needs root, and the packages mmdebstrap and systemd-container.
+# Needs root, micromamba, and the packages mmdebstrap and systemd-container.
 #
 #   tests/packaging/system.sh bookworm build-packages
 set -eu
@@ -18,10 +18,18 @@ rm -f "$root"/packages/*dbgsym*
 # The system has no network, so what the packages need waits in the cache of apt.
 cp /etc/resolv.conf /etc/hosts "$root/etc"
 chroot "$root" sh -ec 'apt-get update -qq
-  apt-get install -qq --download-only --no-install-recommends g++ /packages/*.deb'
+  apt-get install -qq --download-only --no-install-recommends /packages/*.deb'
 cp docs/operate/install.md tests/packaging/life_of_packages.sh "$root/packages"
+
+# The bot is built with the toolchain that a clone downloads on Debian, whatever this system has.
+clone=$PWD/build-roots/toolchain
+mkdir -p "$clone/tools"
+cp tools/with-toolchain.sh "$clone/tools"
+ln -sf "$(command -v micromamba)" "$clone/tools"
+CXX='' PATH=$clone/tools:/usr/bin with-toolchain.sh true
+
 systemd-nspawn --quiet --boot --directory "$root" --private-network --register=no --keep-unit \
-  --console=passive --link-journal=no \
+  --console=passive --link-journal=no --bind-ro "$clone:/opt" \
   'systemd.run=/packages/life_of_packages.sh' </dev/null >"$place/boot.log" 2>&1 || tail "$place/boot.log"
 cat "$root/packages/log"
 grep -q '^packages: passed' "$root/packages/log"
