@@ -17,8 +17,8 @@ COPY tools/install-packages tools/install-libraft.sh tools/packages.txt tools/
 RUN tools/install-packages git socat tini
 COPY --from=micromamba /bin/micromamba /usr/local/bin/
 COPY tools/with-toolchain.sh tools/
-RUN tools/with-toolchain.sh micromamba clean --all --force-pkgs-dirs --yes
-ENV PATH=/parley/build/toolchains/cxx/bin:$PATH
+RUN XDG_DATA_HOME=/opt tools/with-toolchain.sh micromamba clean --all --force-pkgs-dirs --yes
+ENV PATH=/opt/parley/toolchain/bin:$PATH
 ENTRYPOINT ["tini", "--"]
 
 # ./run and ./check mount the clone into these two.

@@ -24,7 +24,6 @@ from typing import Any
 from xml.etree import ElementTree
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-TOOLCHAINS = f"{(ROOT / 'build/toolchains').resolve()}/"
 OWN_LICENSE = [{"license": {"id": "Apache-2.0"}}]
 
 # The short names of Debian's copyright files that are unambiguous in SPDX, apart from GNU's.
@@ -141,7 +140,7 @@ def libraries_of(build: pathlib.Path, program: str) -> Iterator[Json]:
                             (build / "CMakeCache.txt").read_text())
         own = tuple(os.path.realpath(x) + "/" for x in (ROOT, build, *source))
         return {x for x in (os.path.realpath(build / y) for y in set(paths))
-                if not x.startswith(own) or x.startswith(TOOLCHAINS)}
+                if not x.startswith(own)}
 
     inputs = ninja("inputs", program).splitlines()
     records = ninja("deps", *(x for x in inputs if x.endswith((".o", ".gch", ".pch"))))

@@ -1,11 +1,12 @@
 #!/bin/sh
 # Runs a command with GCC 16 and CMake 4.4, or later ones, on the PATH. If the system lacks one,
-# micromamba installs it into build/toolchains, once. A compiler that CXX names is not checked here.
+# micromamba installs it once, for all of the user's clones. A compiler that CXX names is not checked.
 #
 #   tools/with-toolchain.sh cmake --preset debug
 set -eu
 [ $# != 0 ] || { echo "usage: $0 COMMAND..." >&2 && exit 2; }
-place=$(realpath "$(dirname "$0")/..")/build/toolchains/cxx
+# Not in the clone, because CMake finds no libraries if the compiler's path has a space.
+place=${XDG_DATA_HOME:-${HOME-}/.local/share}/parley/toolchain
 # Only these commands go on the PATH. CMake would find conda-forge's libraries beside the others.
 export PATH="$place/bin:$PATH"
 
@@ -34,13 +35,12 @@ install_gcc() {
     ../lib/libatomic.so.1 ../lib/lib*san.so.? .)
   printf '*link:\n+ -rpath %%:getenv(GCC_FOLDER /runtime)\n' >"$place/gcc/runtime.specs"
   for name in cc gcc g++ c++; do
-    compiler=bin/$cpu-conda-linux-gnu-$name
     install /dev/stdin "$place/bin/$name" <<END
 #!/bin/sh
 export GCC_FOLDER="\$(realpath "\${0%/*}/../gcc")"
-exec "\$GCC_FOLDER/$compiler" --sysroot=/ -specs="\$GCC_FOLDER/runtime.specs" "\$@"
+exec "\$GCC_FOLDER/bin/$cpu-conda-linux-gnu-$name" --sysroot=/ \\
+  -specs="\$GCC_FOLDER/runtime.specs" "\$@"
 END
-    touch --reference "$place/gcc/$compiler" "$place/bin/$name" # ccache identifies compilers by it.
   done
 }
 

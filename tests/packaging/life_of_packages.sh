@@ -86,7 +86,7 @@ echo '== The package of the library brings all that a bot needs, except GCC 16'
 apt install ./libparley-client-dev_*.deb
 sed -n 's|^//   ||p' /usr/include/parley/tools/client/client.hpp >bot.cpp
 # shellcheck disable=SC2046  # They are several words.
-/opt/tools/with-toolchain.sh g++ -std=c++23 bot.cpp -o bot $(pkg-config --cflags --libs parley-client)
+/opt/bin/g++ -std=c++23 bot.cpp -o bot $(pkg-config --cflags --libs parley-client)
 parley --user bob listen --seconds 1
 ./bot &
 parley --user bob listen --count 1 --seconds 30 | grep 'ada: hello'

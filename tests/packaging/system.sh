@@ -22,14 +22,11 @@ chroot "$root" sh -ec 'apt-get update -qq
 cp docs/operate/install.md tests/packaging/life_of_packages.sh "$root/packages"
 
 # The bot is built with the toolchain that a clone downloads on Debian, whatever this system has.
-clone=$PWD/build-roots/toolchain
-mkdir -p "$clone/tools"
-cp tools/with-toolchain.sh "$clone/tools"
-ln -sf "$(command -v micromamba)" "$clone/tools"
-CXX='' PATH=$clone/tools:/usr/bin with-toolchain.sh true
+ln -s "$(command -v micromamba)" "$place"
+CXX='' PATH=$place:/usr/bin XDG_DATA_HOME=$PWD/build-roots tools/with-toolchain.sh true
 
 systemd-nspawn --quiet --boot --directory "$root" --private-network --register=no --keep-unit \
-  --console=passive --link-journal=no --bind-ro "$clone:/opt" \
+  --console=passive --link-journal=no --bind-ro "$PWD/build-roots/parley/toolchain:/opt" \
   'systemd.run=/packages/life_of_packages.sh' </dev/null >"$place/boot.log" 2>&1 || tail "$place/boot.log"
 cat "$root/packages/log"
 grep -q '^packages: passed' "$root/packages/log"

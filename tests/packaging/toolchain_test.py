@@ -39,8 +39,9 @@ class Toolchain(unittest.TestCase):
         self.mock("cmake", f"echo cmake version {cmake}; echo; echo CMake suite")
 
     def call(self, *command, status=0):
-        done = subprocess.run(command, cwd=self.clone, env={"PATH": str(self.clone / "bin")},
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        variables = {"PATH": str(self.clone / "bin"), "HOME": str(self.clone / "home")}
+        done = subprocess.run(command, cwd=self.clone, env=variables, stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stderr if status else done.stdout
 
@@ -51,7 +52,7 @@ class Toolchain(unittest.TestCase):
             self.have(gcc, cmake)
             self.assertRegex(self.call("./run", status=1),
                              rf"\AParley needs {missing}\. .*micromamba.*\n.*Docker or Podman.*\n\Z")
-        self.assertFalse((self.clone / "build").exists())
+        self.assertCountEqual([x.name for x in self.clone.iterdir()], ["bin", "run", "tools"])
 
     def test_run_uses_a_container_if_there_is_no_micromamba(self):
         self.have(12, "3.25.1")

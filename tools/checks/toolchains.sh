@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# Source this file in the repository's root. Where the system lacks GCC 16, CMake 4.4, Node.js 26,
-# Java 25 or Maven 3.10, as Debian does, it installs them into build/toolchains and puts them on
-# the PATH.
+# Source this file in the repository's root. Where the system lacks Node.js 26, Java 25 or
+# Maven 3.10, as Debian does, it installs them into build/toolchains and puts them on the PATH.
+# It also puts the GCC and CMake of tools/with-toolchain.sh there.
 
 toolchains=$PWD/build/toolchains
 maven=3.10.3
