@@ -15,7 +15,7 @@ ENV LANG=C.UTF-8
 WORKDIR /parley
 COPY tools/install-packages tools/install-libraft.sh tools/packages.txt tools/
 RUN tools/install-packages git socat tini
-COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY --from=micromamba /bin/micromamba /usr/bin/
 COPY tools/with-toolchain.sh tools/
 RUN XDG_DATA_HOME=/opt tools/with-toolchain.sh micromamba clean --all --force-pkgs-dirs --yes
 ENV PATH=/opt/parley/toolchain/bin:$PATH
