@@ -40,8 +40,9 @@ RUN --mount=type=cache,target=/ccache CCACHE_DIR=/ccache packaging/build.sh \
   && rm -r build-packages/source build-packages/*.buildinfo build-packages/*.changes
 
 FROM compiler AS sdks
-RUN micromamba create --yes --quiet --prefix /opt/node --override-channels --channel conda-forge nodejs=26
-ENV PATH=/opt/node/bin:$PATH
+RUN micromamba create --yes --quiet --prefix /opt/sdks --override-channels --channel conda-forge \
+  nodejs=26 python=3.14
+ENV PATH=/opt/sdks/bin:$PATH
 COPY . .
 RUN mkdir build-packages && packaging/libraries.sh build-packages javascript python
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Packs the libraries for JavaScript, Python and Kotlin into FOLDER, each with the licence. The
-# library for C++ is a Debian package of build.sh.
+# library for C++ is a Debian package of build.sh. Needs Node.js 26 and Python 3.14 on the PATH.
 #
 #   packaging/libraries.sh FOLDER [javascript|python|kotlin]...
 set -eu
@@ -9,8 +9,7 @@ shift
 [ $# != 0 ] || set -- javascript python kotlin
 place=$(mktemp -d)
 trap 'rm -rf "$place"' EXIT
-root=$(realpath "$(dirname "$0")/..")
-"$root/packaging/copy-sources.sh" "$place"
+"$(dirname "$0")/copy-sources.sh" "$place"
 
 for language; do
   cd "$place"
@@ -18,7 +17,7 @@ for language; do
     javascript) npm pack --loglevel warn --pack-destination "$out" ./web/client ;;
     python)
       cp LICENSE tools/sdk/python
-      "$root/tools/python" -m venv venv
+      python3 -m venv venv
       venv/bin/pip wheel --quiet --disable-pip-version-check --no-deps --wheel-dir "$out" \
         tools/sdk/python
       ;;

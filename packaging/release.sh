@@ -21,7 +21,8 @@ packages() {
 
 libraries() {
   rm -f "$out"/parley[-_]chat-*
-  packaging/libraries.sh "$out"
+  runtimes=$(tests/packaging/runtimes.sh)
+  PATH=$runtimes/bin:$PATH packaging/libraries.sh "$out"
 }
 
 image() {

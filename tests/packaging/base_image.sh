@@ -9,6 +9,7 @@ if ! podman image exists "$name"; then
     --essential-hook='cp -rL /usr/local/share/ca-certificates "$1/usr/local/share/"' \
     --setup-hook='mkdir -p "$1/usr/local/share"' bookworm - ${DEBIAN_MIRROR-} </dev/null |
     podman import --quiet --change ENV=PATH=/usr/sbin:/usr/bin \
+      --change ENV=PIP_CERT=/etc/ssl/certs/ca-certificates.crt \
       --change ENV=NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt - "$name" >&2
 fi
 echo "$name"

@@ -37,4 +37,5 @@ exec unshare --mount sh -ec '
   /bin/umount --lazy /mnt
   cd /parley
   exec /usr/bin/env -i HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin \
+    PIP_CERT=/etc/ssl/certs/ca-certificates.crt \
     NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt "$@"' "$root" "$@"
