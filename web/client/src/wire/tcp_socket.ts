@@ -18,7 +18,7 @@ function dial(url: URL, opened: () => void, closed: (event: { error?: Error }) =
     .on("close", () => closed({ error }));
 }
 
-function hangUp(connection: Connection): void {
+export function hangUp(connection: Connection): void {
   connection.end().unref();
   setTimeout(() => connection.destroy(), 1000).unref(); // A dead peer never closes its side.
 }
