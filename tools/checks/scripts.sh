@@ -15,8 +15,7 @@ for kind; do
       tools/python -m flake8 --config tools/setup.cfg || status=1
       tools/python -m mypy --config-file tools/setup.cfg --no-error-summary packaging tools \
         web/examples/slack web/examples/webhooks tests/lint tests/packaging/server_test.py \
-        tests/packaging/run_test.py tests/packaging/old_glibc_test.py \
-        tests/packaging/mixed_cluster.py tests/web || status=1
+        tests/packaging/run_test.py tests/packaging/old_glibc_test.py tests/web || status=1
       ;;
     shell)
       shellcheck packaging/debian/*.config packaging/debian/*.post* || status=1
@@ -29,6 +28,7 @@ for kind; do
       web/test/check.sh || status=1
       tests/clients/check.sh || status=1
       tests/clients/check.sh tests/node/access || status=1
+      tests/clients/check.sh tests/released/devices/javascript || status=1
       ;;
     python_sdk) tools/sdk/check.sh python || status=1 ;;
     kotlin) tools/sdk/check.sh kotlin || status=1 ;;

@@ -44,7 +44,7 @@ const json: Open = async (port, onFrame, onClose) => {
 
 const capnp: Open = async (port, onFrame, onClose) => {
   const [socket, splitter] = [connect({ host: "127.0.0.1", port, noDelay: true }), new Splitter()];
-  socket.on("data", data => splitter.push(data)
+  socket.on("data", (data: Buffer) => splitter.push(data)
     .forEach(frame => onFrame(JSON.parse(toJson(decode(ServerFrame, frame))) as Fields)));
   await once(socket.on("close", onClose).on("error", onClose), "connect");
   return {
