@@ -197,6 +197,8 @@ void replica::tick(raft::moment now, replica_actions& out) {
   if (!group_)
     return;
   group_->set_election_timeout(election_timeout());
+  if (group_->term() == 1 && is_preferred_leader())
+    group_->campaign(); // It repeats its pre-vote until a majority of the founders is up.
   group_->tick(now_);
   if (withholds_role_ && options_.may_lead())
     tell_role();

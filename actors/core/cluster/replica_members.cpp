@@ -77,11 +77,8 @@ bool replica::may_campaign() const {
 
 /// Only the first connection counts, so that an unstable link cannot postpone the election forever.
 void replica::add_founder(node_id x) {
-  if (!connected_founders_.insert(x).second)
-    return;
-  open_election_at_ = now_ + limits::raft_first_election_within;
-  if (is_preferred_leader() && is_wanted(x))
-    group_->campaign();
+  if (connected_founders_.insert(x).second)
+    open_election_at_ = now_ + limits::raft_first_election_within;
 }
 
 // -- the leader -----------------------------------------------------------------------------
