@@ -23,11 +23,12 @@ ROOMS = 12
 
 def split_tables(node: Node) -> None:
     """Leaves the node stopped."""
-    node.ctl("compact")
+    node.ctl("compact", "--wait")
     node.kill()
     store = next(pathlib.Path(node.place.name).rglob("CURRENT")).parent
     subprocess.run([os.path.join(BIN, "split-tables"), store], check=True)
-    assert len(list(store.glob("*.sst"))) >= 200
+    files = len(list(store.glob("*.sst")))
+    assert files >= 200, files
 
 
 class ThreeNodes(DataRights, ClusterApp):

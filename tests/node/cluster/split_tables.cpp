@@ -10,7 +10,7 @@
 // split-tables ROCKSDB-DIR
 //
 // Gives each user and each room of a stopped node table files of its own, so that a small store has
-// as many files as a large one. It changes no row.
+// as many files as a large one. The store must be compacted. No row changes.
 
 namespace {
 
@@ -46,8 +46,7 @@ int main(int argc, char** argv) {
   everything.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForce;
   for (auto* family : handles) {
     if (family->GetName() != rocksdb::kDefaultColumnFamilyName) // That has Raft's log.
-      for (int round = 0; round < 2; ++round) // The first may only move a file to another level.
-        require(db->CompactRange(everything, family, nullptr, nullptr));
+      require(db->CompactRange(everything, family, nullptr, nullptr));
     require(db->DestroyColumnFamilyHandle(family));
   }
   require(db->Close());
