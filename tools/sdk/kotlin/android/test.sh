@@ -35,6 +35,8 @@ run_java -cp r8.jar com.android.tools.r8.D8 --release --min-api 26 --lib android
 javac --release 8 -nowarn -cp 'app/*' -d . "$root/tools/sdk/fresh/app/Notes.java"
 for library in app/*.jar; do jar xf "$library" META-INF/proguard; done
 echo '-keep class Notes { public static void main(...); }' | cat - META-INF/proguard/* >rules.pro
+# Maven selects okhttp-jvm, which has no rules for its optional TLS providers.
+echo '-dontwarn org.bouncycastle.jsse.**, org.conscrypt.**, org.openjsse.**' >>rules.pro
 shrink() { run_java -cp r8.jar com.android.tools.r8.R8 --pg-conf rules.pro "$@" Notes.class app/*.jar; }
 shrink --min-api 26 --lib android.jar --lib "$jdk" --output r8.zip
 shrink --classfile --lib "$jdk" --output shrunk.jar
