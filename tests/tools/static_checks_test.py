@@ -119,6 +119,7 @@ class Conformance(unittest.TestCase):
             self.script(f"{folder}/install.sh", 'mkdir "$0.busy"; sleep 0.1; rmdir "$0.busy"')
             self.script(f"{folder}/lint.sh", "")
         self.script("tests/clients/run.sh", 'echo "$*" >>../runs')
+        self.script("tools/sdk/released/run.sh", "")
         commit(self.clone)
         self.script("tests/clients/scenarios/first.ts", "")
 

@@ -12,7 +12,8 @@ SOURCES = {
     "dart": ["tools/sdk/dart"],
     "swift": ["tools/sdk/swift", "Package.swift", "tests/packaging/root.sh"],
 }
-SCENARIOS = ["tests/clients", "web/test", "web/package-lock.json"]
+SCENARIOS = ["tests/clients", "tests/released/devices", "tools/sdk/released", "web/test",
+             "web/package-lock.json"]
 INSTALL_WEB = "flock --close web web/test/install.sh"
 
 
@@ -46,7 +47,8 @@ def library(name: str, *scripts: str) -> Script:
 def conformance(name: str) -> Script:
     folder = f"tools/sdk/{name}"
     return Script(f"conformance/{name}", folder,
-                  f"{INSTALL_WEB}; {folder}/install.sh; tests/clients/run.sh {name}",
+                  f"{INSTALL_WEB}; {folder}/install.sh; tests/clients/run.sh {name}; "
+                  f"tools/sdk/released/run.sh {name}",
                   SOURCES[name] + SCENARIOS)
 
 

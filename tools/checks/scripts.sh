@@ -29,6 +29,7 @@ for kind; do
       tests/clients/check.sh || status=1
       tests/clients/check.sh tests/node/access || status=1
       tests/clients/check.sh tests/released/devices/javascript || status=1
+      tests/clients/check.sh tools/sdk/released || status=1
       ;;
     python_sdk) tools/sdk/check.sh python || status=1 ;;
     kotlin) tools/sdk/check.sh kotlin || status=1 ;;
