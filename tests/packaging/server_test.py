@@ -93,7 +93,8 @@ class Package(unittest.TestCase):
         self.assertIn("Apache License", (self.files / "LICENSE").read_text())
         licences = self.files / "licenses"
         loaded = re.findall(r"(?m)^[^:\t]+", (licences / "libraries.txt").read_text())
-        for name in (*loaded, "gcc", "librocksdb-dev", "libtomlplusplus-dev", "common-licenses/LGPL-3"):
+        for name in (*loaded, "gcc", "librocksdb-dev", "libtomlplusplus-dev",
+                     "common-licenses/LGPL-3"):
             self.assertTrue((licences / name).read_bytes(), name)
 
     def test_it_has_the_version_of_its_programs(self) -> None:

@@ -50,8 +50,9 @@ class Toolchain(unittest.TestCase):
         for gcc, cmake, missing in ((12, "3.25.1", "GCC 16 and CMake 4.4"), (15, "4.4.0", "GCC 16"),
                                     (16, "4.3.9", "CMake 4.4")):
             self.have(gcc, cmake)
-            self.assertRegex(self.call("./run", status=1),
-                             rf"\AParley needs {missing}\. .*micromamba.*\n.*Docker or Podman.*\n\Z")
+            self.assertRegex(
+                self.call("./run", status=1),
+                rf"\AParley needs {missing}\. .*micromamba.*\n.*Docker or Podman.*\n\Z")
         self.assertCountEqual([x.name for x in self.clone.iterdir()], ["bin", "run", "tools"])
 
     def test_run_uses_a_container_if_there_is_no_micromamba(self):
