@@ -218,14 +218,9 @@ def kotlin_sdk() -> tuple[Json, list[Json]]:
         return re.sub(r"\$\{(.+?)\}", lambda y: pom.findtext(f"{{*}}properties/{{*}}{y[1]}", ""),
                       x.findtext(f"{{*}}{name}", ""))
 
-    # A dependency without a version has that of its group's imported BOM.
-    managed = {text(x, "groupId"): text(x, "version")
-               for x in pom.findall("{*}dependencyManagement/{*}dependencies/{*}dependency")}
-
     def artifact(x: ElementTree.Element) -> Json:
-        group = text(x, "groupId")
-        return component("maven", f"{group}/{text(x, 'artifactId')}",
-                         text(x, "version") or managed[group])
+        name = f"{text(x, 'groupId')}/{text(x, 'artifactId')}"
+        return component("maven", name, text(x, "version"))
 
     return artifact(pom), [declared(y := artifact(x), y["version"], text(x, "optional") == "true")
                            for x in pom.findall("{*}dependencies/{*}dependency")

@@ -24,8 +24,7 @@ set_target_properties(parley_generator PROPERTIES
 list(TRANSFORM SCHEMAS REPLACE "(.*)capnp" "${GENERATED}/\\1mapping.hpp" OUTPUT_VARIABLE MAPPINGS)
 add_custom_command(OUTPUT ${MAPPINGS} ${GENERATED}/client.json.hpp ${GENERATED}/api_schemas.cpp
   COMMAND ${CAPNP_EXECUTABLE} compile -I ${CAPNP_INCLUDE_DIRECTORY} -o- ${SCHEMAS} json.capnp
-        | ${CMAKE_COMMAND} -E chdir ${GENERATED}
-          ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:parley_generator>
+        | ${CMAKE_COMMAND} -E chdir ${GENERATED} $<TARGET_FILE:parley_generator>
   DEPENDS parley_generator ${SCHEMAS} json.capnp
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} COMMENT "Generating the mappings of fields" VERBATIM)
 add_custom_target(parley_generated DEPENDS ${MAPPINGS} ${SCHEMA_SOURCES})

@@ -8,7 +8,6 @@
 #                                                firefox, delays, operating, mls, zones, growth
 #   sudo tools/checks/campaigns.sh release       the packages; it runs only when it is named
 #   sudo tools/checks/campaigns.sh containers    the Dockerfile, and ./run in a container; likewise
-#   sudo tools/checks/campaigns.sh arm64         the cross build, under emulation; likewise
 #
 # A group that fails leaves its output and its nodes' logs in build/campaigns.
 set -eu
@@ -173,7 +172,7 @@ case ${1-} in
   nodes | clusters | processes | sdks | firefox | delays | fuzzers | mls | zones) "$1" ;;
   growth) tools/checks/instructions.py --growth long ;;
   operating) tools/checks/operating.sh ;;
-  containers | arm64) "tests/packaging/$1.sh" ;;
+  containers) tests/packaging/containers.sh ;;
   release) packaging/release.sh ;;
   '') echo clusters processes nodes sdks firefox delays fuzzers operating mls zones growth |
     xargs -n 1 -P "$(nproc)" tools/checks/campaigns.sh ;;
