@@ -4,6 +4,8 @@ target_link_libraries(store_writer PRIVATE parley_persistence)
 
 parley_test_program(persistence_tests LIBS parley_objects parley_test_support RocksDB::rocksdb
   DEFINES STORE_WRITER="$<TARGET_FILE:store_writer>")
+# The engine's headers would make names of parley::raft ambiguous.
+set_target_properties(persistence_tests PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 # Each of these sources is a test: files/file_store_test.cpp is persistence_file_store_test.
 file(GLOB FILES CONFIGURE_DEPENDS *_test.cpp files/*_test.cpp rocks/*_test.cpp)

@@ -1,6 +1,8 @@
 parley_test_program(tools_tests
   LIBS parley_chat parley_checker parley_ctl parley_keyring parley_peerload parley_swarm
   DEFINES GOLDEN_BYTES="${PROJECT_SOURCE_DIR}/tests/schema/recorded/sealed.json")
+# The engine's headers would make names of parley::checker ambiguous.
+set_target_properties(tools_tests PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 parley_test(send_queue_test send_queue_test.cpp UNIT client)
 parley_test(receive_order_test receive_order_test.cpp UNIT client)
 parley_test(client_test client*_test.cpp growing_test.cpp token_store_test.cpp UNIT client)
