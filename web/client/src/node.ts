@@ -13,6 +13,8 @@ const isTcp = (url: string) => /^parleys?:$/.test(new URL(url).protocol);
 
 /** Files travel over HTTP, which the same port takes. */
 function overHttp(url: string): string {
+  if (!/^(https?|wss?|parleys?):$/.test(URL.parse(url)?.protocol ?? ""))
+    throw new TypeError(`the URL must begin with http://, https://, parley:// or parleys://, unlike "${url}"`);
   const { protocol, hostname, port } = new URL(url);
   return isTcp(url) ? `${protocol.replace("parley", "http")}//${hostname}:${port || defaultPort}` : url;
 }

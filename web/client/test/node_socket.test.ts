@@ -1,4 +1,4 @@
-// The WebSocket of the SDK in Node, against a peer that stops responding.
+// How the SDK connects in Node, without a real node.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -9,6 +9,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { test } from "node:test";
 
 import { until } from "../../test/wait.js";
+import { connect } from "../src/node.js";
 import { openSocket } from "../src/wire/node_socket.js";
 
 test("a close ends its own connection, although the peer is silent", async t => {
@@ -27,9 +28,15 @@ test("a close ends its own connection, although the peer is silent", async t => 
     connections.set(request.path, socket);
   });
 
-  const sockets = ["a", "b"].map(x => openSocket(`ws://127.0.0.1:${(server.address() as AddressInfo).port}/${x}`, "chat"));
+  const { port } = server.address() as AddressInfo;
+  const sockets = ["a", "b"].map(x => openSocket(`ws://127.0.0.1:${port}/${x}`, "chat"));
   await Promise.all(sockets.map(x => new Promise(resolve => x.onopen = resolve)));
   sockets[1]!.close();
   await until(() => connections.get("/b")!.destroyed);
   assert.equal(connections.get("/a")!.destroyed, false);
+});
+
+test("an address without a scheme is refused at once, with the schemes to use", () => {
+  for (const url of ["localhost:7710", "127.0.0.1:7710"])
+    assert.throws(() => connect(url, { user: "ada" }), /must begin with http:\/\//);
 });
