@@ -23,15 +23,15 @@ class Script(NamedTuple):
     script: str
     pathspecs: list[str]
 
-    def sources(self) -> list[str]:
-        return [*self.pathspecs, ":!*.md"]
+    def has_changed(self, since: str) -> bool:
+        return any(not x.endswith(".md") for x in changes.changed_files(since, self.pathspecs))
 
     def inputs(self) -> str:
         listed = changes.git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--",
-                             *self.sources())
+                             *self.pathspecs)
         if not listed:
             raise SystemExit(f"check: git lists no files for {self.name}")
-        return digest(ROOT / x for x in listed.split("\0"))
+        return digest(ROOT / x for x in listed.split("\0") if not x.endswith(".md"))
 
     def check(self) -> Check:
         return Check(self.name, ["flock", "--close", self.folder, "sh", "-ec", self.script],
@@ -67,4 +67,4 @@ SCRIPTS = [
 
 
 def checks_since(commit: str) -> list[Check]:
-    return [x.check() for x in SCRIPTS if changes.changed_files(commit, x.sources())]
+    return [x.check() for x in SCRIPTS if x.has_changed(commit)]
