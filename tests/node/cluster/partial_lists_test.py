@@ -58,7 +58,7 @@ class PartialLists(ClusterApp):
         former = self.surviving_user()
         self.does(self.key, f"POST rooms/{self.stopped[1]}/members", {"members": [former.name]})
         self.does(self.key, f"DELETE rooms/{self.stopped[1]}/members/@{former.name}")
-        wait_for(lambda: self.listed(former.token).get(self.stopped[1], {}).get("left"))
+        wait_for(lambda: self.listed(former.token).get(self.stopped[1], {}).get("last_seq"))
         for node in self.nodes[3:]:
             node.kill()
 
