@@ -116,6 +116,7 @@ def changed_files(since: str, pathspecs: Sequence[str], kinds: str = "ADMRT") ->
 def note_linted(tree: str | None) -> None:
     """Records HEAD, if that is the tree that has passed and not only a change of the record."""
     is_committed = tree is not None and tree == git("rev-parse", "HEAD^{tree}")
-    if is_committed and changed_files(LINTED.read_text().strip(), [".", f":!{LINTED}"]):
+    changed = changed_files(LINTED.read_text().strip(), ["."])
+    if is_committed and any(ROOT / x != LINTED for x in changed):
         LINTED.write_text(f"{git('rev-parse', 'HEAD')}\n")
         print(f"check: commit {LINTED.relative_to(ROOT)}, so that CI does not repeat these checks")
