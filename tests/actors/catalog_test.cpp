@@ -94,7 +94,7 @@ struct old_store : endpoint_fixture {
   }
 
   void pass_an_hour() {
-    pass(1h);
+    pass(61min); // A shard's first sweep waits 56 s, and then for its time within the hour.
     for (auto i = 0; i < 15; ++i)
       pass(1s);
   }
