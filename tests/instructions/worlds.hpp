@@ -163,7 +163,8 @@ public:
         if (x != y)
           x->meet(*y);
     beat();
-    for (int ticks = 0; !first().leads_everything(); ++ticks) {
+    // The workloads begin after a second, without what new leaders do only once.
+    for (int ticks = 0; ticks < 10 || !first().leads_everything(); ++ticks) {
       if (ticks == 1000)
         throw std::runtime_error("the nodes elect no leader");
       first().scheduler.advance_time(limits::raft_tick); // So only this node calls elections.
