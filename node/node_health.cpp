@@ -66,6 +66,10 @@ std::string node::why_not_ready(bool all) const {
     return why;
   auto seen = look_at_cluster();
   why = all ? core::readiness::why_not_all(seen) : readiness_.why_not(seen);
+  // A new cluster has its leaders sooner than its features.
+  if (why.empty() && seen.uptime < limits::ready_with_some_after
+      && dir_->agreed_format < dir_->possible_format)
+    why = "the nodes have not agreed on the disk format yet";
   return why.empty() ? dir_->settings_known().text : why;
 }
 
