@@ -231,6 +231,7 @@ struct directory : core::session_commons {
     if (!newest)
       return false;
     rights_version = newest->rights.version;
+    issuers = std::shared_ptr<const issuer_ends>{newest, &newest->issuers};
     return app_has_search.exchange(newest->app.search) != newest->app.search;
   }
 

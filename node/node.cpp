@@ -107,6 +107,12 @@ core::web_rules rules_at(const std::string& host, uint16_t port, const node_opti
   return result;
 }
 
+/// Loopback says nothing about the callers of such a node.
+bool is_exposed(const node_options& options) {
+  return !options.trusted_proxies.empty() || !options.web_host.empty()
+         || !options.web_origins.empty() || options.tls.enabled();
+}
+
 core::address_rules rules_allowing(const std::vector<std::string>& networks) {
   core::address_rules result;
   for (auto& x : networks)
@@ -215,6 +221,9 @@ status node::prepare_serving(const node_options& options) {
   dir_->keep_addresses = options.keep_addresses;
   dir_->strangers = options.strangers;
   dir_->registrations = !options.strangers.confine;
+  dir_->is_remote = [is_exposed = is_exposed(options)](std::string_view network) {
+    return is_exposed || !core::is_loopback_network(network);
+  };
   for (auto& name : options.reserved_names)
     dir_->reserved_names.add(name);
   dir_->notices = options.notices;

@@ -41,7 +41,8 @@ core::cluster_seen node::look_at_cluster() const {
   core::cluster_seen result{
     {},
     dir_->health.judge(real_clock(), steady_time()),
-    duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - started_at_)};
+    duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - started_at_),
+    dir_->agreed_format < dir_->possible_format};
   for (size_t i = 0; i < group_count; ++i)
     result.leaderless[i] = dir_->groups[i].leader == 0;
   return result;
@@ -66,10 +67,6 @@ std::string node::why_not_ready(bool all) const {
     return why;
   auto seen = look_at_cluster();
   why = all ? core::readiness::why_not_all(seen) : readiness_.why_not(seen);
-  // A new cluster has its leaders sooner than its features.
-  if (why.empty() && seen.uptime < limits::ready_with_some_after
-      && dir_->agreed_format < dir_->possible_format)
-    why = "the nodes have not agreed on the disk format yet";
   return why.empty() ? dir_->settings_known().text : why;
 }
 

@@ -5,6 +5,7 @@
 #include "node/node.hpp"
 #include "persistence/backup/node/backup_record.hpp"
 #include "persistence/data_key.hpp"
+#include "persistence/disk_space.hpp"
 #include "persistence/rocks/rocks_store.hpp"
 #include "persistence/secrets.hpp"
 #include "schema/identity.hpp"
@@ -60,8 +61,8 @@ status node::open_disk(const node_options& options) {
     return opened;
   disk_ = std::move(disk);
   std::unique_ptr<file_store> files;
-  if (auto opened = file_store::open(options.data_dir, options.disk_reserve_bytes, cipher_, files);
-      !opened.ok())
+  auto reserve = upload_reserve(options.data_dir, options.disk_reserve_bytes);
+  if (auto opened = file_store::open(options.data_dir, reserve, cipher_, files); !opened.ok())
     return opened;
   files_ = std::move(files);
   if (!cipher_)

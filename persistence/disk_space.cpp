@@ -45,4 +45,14 @@ disk_space::room disk_space::ask() const {
   return result;
 }
 
+uint64_t upload_reserve(const std::filesystem::path& path, uint64_t reserve) {
+  std::error_code error;
+  auto capacity = std::filesystem::space(path, error).capacity;
+  if (reserve == 0 || error)
+    return reserve;
+  return reserve
+         + std::min<uint64_t>(capacity / 100 * limits::upload_headroom_percent,
+                              limits::upload_headroom_bytes);
+}
+
 } // namespace parley

@@ -46,4 +46,7 @@ private:
   clock::time_point asked_;
 };
 
+/// Returns the reserve for users' files, which stop earlier than messages. A reserve of 0 stays 0.
+uint64_t upload_reserve(const std::filesystem::path& path, uint64_t reserve);
+
 } // namespace parley

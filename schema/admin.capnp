@@ -367,6 +367,7 @@ struct Command {
     backup @3 :import "webhook.capnp".MadeBackup;
     failure @4 :Text $sparse;
     toReview @5 :import "webhook.capnp".Operations.Rollback $sparse;
+    omitted @6 :UInt16;
 
     enum Verb {
       addOperator @0;
@@ -460,7 +461,8 @@ struct Command {
     token @3 :Data $sparse;
     keepsToken @4 :Bool;
     expires @5 :Int64;
-    # 0: never.
+    # The greatest value: never. 0: an existing key keeps its expiry.
+    successorOf @6 :Text $sparse;
   }
 }
 

@@ -8,7 +8,7 @@ namespace parley {
 
 /// The part of the cluster's settings that applies to the whole app. The defaults change nothing.
 struct app_settings {
-  wire::registration registration = wire::registration::open;
+  wire::registration registration = wire::registration::local;
   std::string directory{};                                ///< Of new users and rooms.
   std::string room_type{};                                ///< Of new rooms.
   wire::visibility presence = wire::visibility::contacts; ///< Of new users.

@@ -715,8 +715,8 @@ struct Error $rule("map_unknown_code") $shape("RetryAdvice") {
   stopped @5 :Bool $optional;
   # A reader has stopped the growing message. The writer gets this field with the code `conflict`.
   stillLoggedIn @6 :Bool $optional;
-  # With `wrong_credentials`: the short token has ended only because another device was logged out.
-  # This device keeps its data, and asks the backend for a new token.
+  # With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its
+  # data, and logs in with a new token or JWT.
 }
 
 enum TenantState {
@@ -736,9 +736,14 @@ enum WordAction {
 }
 
 enum Registration {
-  # Whether people may create accounts with a name and a password.
-  open @0;
+  # Who may create an account with a name and a password.
+  local @0;
+  # The default: only direct callers on loopback, at a node without options for a proxy, an origin
+  # or TLS.
   closed @1;
+  # Nobody. Backends and JWTs still create accounts.
+  open @2;
+  # Anybody who can reach a node.
 }
 
 enum CaseDecision {
@@ -815,7 +820,7 @@ struct RightsProfile {
 struct AppSettings {
   # The settings of the whole app.
   registration @0 :Registration;
-  # With `closed`, only backends, operators and JWTs create accounts.
+  # Who may create an account with a name and a password.
   directory @1 :Text $sparse $optional;
   # The directory of new users and rooms outside of tenants. Users who register get none.
   roomType @2 :Text $sparse $optional;
@@ -988,7 +993,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # Lists the user's devices.
     revoke @37 :Revoke $answer("done");
     # Logs devices out for good. Their tokens become invalid, and their connections are closed.
-    setProfile @38 :Profile $member("shown") $answer("done");
+    setProfile @38 :SetProfile $answer("done");
     # Sets the user's display name and picture.
     profile @39 :Text $member("name") $form("name") $answer("profile");
     # Reads the profile of the named user, or without a name the user's own.
@@ -1133,7 +1138,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     rights @100 :Void $answer("rights");
     # Shows all room types and profiles of rights.
     setRoster @101 :SetRoster $answer("change");
-    # Makes the settings, members and roles of a managed room equal to a roster.
+    # Sets the members and roles of a managed room, and the given settings.
     putWords @102 :PutWords $answer("done");
     # Replaces a word list of the tenant or of a room type.
     words @103 :WordsRequest $answer("words");
@@ -1220,8 +1225,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     # or over HTTP.
     clearLive @142 :ClearLive $answer("done");
     # Takes messages of a live room off the screens of its members.
-    putSettings @143 :AppSettings $answer("settings");
-    # Replaces the settings of the whole app.
+    putSettings @143 :PutSettings $answer("settings");
+    # Changes the settings of the whole app.
     settings @144 :Void $answer("settings");
     # Shows the settings of the whole app.
     putAppWords @145 :PutAppWords $answer("done");
@@ -1343,12 +1348,39 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct PutQuotas {
     tenant @0 :Text $required;
     # The name of the tenant.
-    maxUsers @1 :UInt64 $optional $member("quotas.users");
-    # The greatest number of users. Without it, or with 0, there is no limit.
-    maxFileBytes @2 :UInt64 $optional $member("quotas.file_bytes");
+    maxUsers @1 :UInt64 $clearable $member("users");
+    # The greatest number of users. 0 removes a quota, and an omitted quota stays.
+    maxFileBytes @2 :UInt64 $clearable $member("file_bytes");
     # The greatest size of all files together.
-    maxMessagesPerMinute @3 :UInt32 $optional $member("quotas.messages_per_minute");
+    maxMessagesPerMinute @3 :UInt32 $clearable $member("messages_per_minute");
     # The greatest rate of messages on each node.
+    clear @4 :List(Text) $member("") $json("");
+    # The fields that are set to their default value, by their names in snake_case.
+  }
+
+  struct PutSettings {
+    # Omitted settings stay as they are.
+    registration @0 :Registration $clearable;
+    # Who may create an account with a name and a password.
+    directory @1 :Text $clearable;
+    # The directory of new users and rooms outside of tenants. An empty text removes it.
+    roomType @2 :Text $clearable;
+    # The type of new rooms that are created without one. An empty text removes it.
+    presence @3 :Visibility $clearable;
+    # The visibility of new users' presence, until they change it.
+    search @4 :Bool $clearable;
+    # Turns on the search for messages, and indexes the earlier ones.
+    clear @5 :List(Text) $member("") $json("");
+    # The fields that are set to their default value, by their names in snake_case.
+  }
+
+  struct SetProfile {
+    # An omitted field stays as it is, and an empty text clears it.
+    displayName @0 :Text $clearable;
+    # The name that people see.
+    avatar @1 :Text $clearable;
+    # The address of the user's picture. The form file:SHA256 names a file that the user has
+    # uploaded.
   }
 
   struct TenantRequest {
@@ -1359,11 +1391,13 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct PutTenant {
     tenant @0 :Text $required;
     # The name of the tenant: up to 128 bytes.
-    suspended @1 :Bool;
-    # The tenant's users and bound keys are disconnected, and cannot log in.
-    deleteAfterDays @2 :UInt32 $optional $form("positive");
-    # Schedules the deletion of an existing tenant, as `scheduleTenantDeletion` does. A request
-    # without it cancels that.
+    suspended @1 :Bool $clearable;
+    # The tenant's users and bound keys are disconnected, and cannot log in. Without this field the
+    # tenant stays as it is.
+    deleteAfterDays @2 :UInt32 $json("");
+    # The node refuses this field. Use `scheduleTenantDeletion`.
+    clear @3 :List(Text) $member("") $json("");
+    # The fields that are set to their default value, by their names in snake_case.
   }
 
   struct AddOutsiders {
@@ -1382,22 +1416,29 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
 
   struct SetRoster {
     room @0 :Id;
-    title @1 :Text $required;
+    title @1 :Text $clearable;
     members @2 :List(Entry) $required;
-    # All members. Other members are removed, except outsiders.
-    type @3 :Text $sparse $optional;
-    # The name of the room's type. Without it the room has none.
-    access @4 :Access $optional;
-    tags @5 :List(Text) $sparse $optional;
-    data @6 :Text $sparse $optional $form("json");
+    # All members. Other members are removed, except outsiders. Banned users stay out.
+    type @3 :Text $clearable;
+    # The name of the room's type. An empty text removes it.
+    access @4 :Access $clearable;
+    tags @5 :List(Text) $clearable;
+    data @6 :Text $clearable $form("json");
     # The room's whole data.
-    directory @7 :Text $sparse $optional;
+    directory @7 :Text $clearable;
+    addOnly @8 :Bool $optional;
+    # Nobody is removed, and users who have left or were removed stay out.
+    clear @9 :List(Text) $member("") $json("");
+    # The fields that are set to their default value, by their names in snake_case.
 
     struct Entry $json("RosterEntry") {
+      # A member. One without `role` and `appRole` keeps the present role.
       user @0 :Text $required $form("name");
-      role @1 :Role $optional;
-      appRole @2 :Text $sparse $optional;
+      role @1 :Role $clearable;
+      appRole @2 :Text $clearable;
       # A role that the room's type adds. It takes the place of `role`.
+      clear @3 :List(Text) $member("") $json("");
+      # The fields that are set to their default value, by their names in snake_case.
     }
   }
 
@@ -1567,14 +1608,16 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     subscription @3 :Subscription $sparse $optional;
     voip @4 :Bool $optional;
     # The token is a PushKit token. It gets only calls, and the device keeps its other token.
-    hideText @5 :Bool $optional;
+    hideText @5 :Bool $clearable;
     # Notifications to this device never contain the text of a message, even if the push app allows
-    # that.
-    dataOnly @6 :Bool $optional;
+    # that. If this or a later field is omitted, the device keeps its value.
+    dataOnly @6 :Bool $clearable;
     # FCM sends data messages to this Android device, and the app shows the notifications itself.
-    words @7 :Words $sparse $optional;
-    threadMentions @8 :Bool $optional;
+    words @7 :Words $clearable;
+    threadMentions @8 :Bool $clearable;
     # The badge of this device also counts mentions in thread-only replies.
+    clear @9 :List(Text) $member("") $json("");
+    # The fields that are set to their default value, by their names in snake_case.
 
     struct Subscription $json("PushSubscription") {
       # A browser's push subscription, in the JSON form that the browser gives it.
@@ -1925,6 +1968,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
     avatarFromUser @11 :Bool $optional;
     # The user chose this avatar, so the profile does not get `avatarTrusted`. An avatar that is
     # unchanged keeps its trust, unless the request has this field.
+    adopt @12 :Bool $optional;
+    # The app takes over a self-registered account. That ends its password and logs out its devices.
 
     struct Changes $json("UserChanges") {
       # The fields of the account that the request changes. The other fields stay as they are.
@@ -2179,7 +2224,8 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   }
 
   struct ImportAccount {
-    # The request may be repeated. An account that was imported before gets a new token.
+    # The request may be repeated. An account that was imported before gets a new token. The token
+    # ends with the API key.
     name @0 :Text $form("name");
     temporary @1 :Bool $optional;
     # The token is for one visit. The node deletes its device an hour after its last use.
@@ -3421,6 +3467,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
     # A backend has deactivated the account.
     moderator @14 :Bool $optional;
     # The user moderates the watchable rooms of their tenant.
+    selfRegistered @15 :Bool $optional;
+    # The account has a password, so backends and JWTs cannot log in to it until it is adopted.
   }
 
   struct Piece {
@@ -3610,6 +3658,8 @@ struct ServerFrame $variant("body") $otherwise("unknown") {
       # A backend has deactivated the account.
       moderator @14 :Bool $optional;
       # The user moderates the watchable rooms of their tenant.
+      selfRegistered @15 :Bool $optional;
+      # The account has a password, so backends and JWTs cannot log in to it until it is adopted.
     }
   }
 
@@ -4168,6 +4218,10 @@ annotation sparse(field) :Void;
 # An empty value gets no pointer.
 annotation with(field) :Text;
 # The field is written only if this member is not empty.
+annotation clearable(field) :Void;
+# The member is a std::optional, which is empty if the request omits the field. A pointer is omitted
+# if it is null. Any other field is omitted if it has its default value, unless the struct's list
+# `clear` has its name.
 annotation lenient(field) :Void;
 # Elements of the list that are not valid are left out.
 annotation tag(struct) :Text;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "schema/app_settings.hpp"
+#include "schema/grant.hpp"
 #include "schema/operations.hpp"
 #include "schema/push_app.hpp"
 #include "schema/rights.hpp"
@@ -23,6 +24,7 @@ struct cluster_settings {
   parley::operations operations{};
   rights_settings rights{};
   app_settings app{};
+  issuer_ends issuers{};
 
   const webhook* find(webhook_id id) const noexcept;
 

@@ -59,10 +59,11 @@ struct add_key {
   std::string user; ///< The service; it is made if there is none.
   std::string name;
   scopes allows = scope::none;
-  std::string tenant{};     ///< A new service belongs to it, and so do all of its keys.
-  std::string token{};      ///< Without one, the node makes it.
-  bool keeps_token = false; ///< Only the scopes and the expiry of an existing key change.
-  time_us expires = 0;      ///< 0: never.
+  std::string tenant{};       ///< A new service belongs to it, and so do all of its keys.
+  std::string token{};        ///< Without one, the node makes it.
+  bool keeps_token = false;   ///< Only the scopes and the expiry of an existing key change.
+  time_us expires = 0;        ///< wire::for_ever: never. 0: an existing key keeps its expiry.
+  std::string successor_of{}; ///< The tokens of this key stay valid as long as the new one is.
 };
 
 struct remove_key {
@@ -236,12 +237,16 @@ struct change_operations {
     note_use ///< Of the operator's key.
   };
 
+  // The fields of a schedule that stay as they are. DO NOT CHANGE: other nodes see them.
+  static constexpr uint16_t keep = 1, rate = 2, allow_missing_files = 4, continuous = 8;
+
   verb what = verb::add_operator;
   operator_key key{};
   backup_plan plan{};
   made_backup backup{};
   std::string failure{}; ///< Empty: the job that is noted has succeeded.
   rollback to_review{};
+  uint16_t omitted = 0;
 };
 
 /// To a service: the name and the scopes of the API key with this token.

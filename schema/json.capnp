@@ -427,6 +427,14 @@ struct ChangeProfileRequest {
   visibility @1 :Client.Visibility;
 }
 
+struct PutRoomRequest {
+  members @0 :List(Client.ClientFrame.SetRoster.Entry) $form("member");
+  # The users to add, each as a name or with a role. Those who have left or were removed stay out,
+  # unless the list is exact.
+  exactMembers @1 :Bool;
+  # The list has all members. Others are removed, except outsiders, and invitations are withdrawn.
+}
+
 struct MailingRequest {
   to @0 :List(Text);
   # The receivers: up to 256 users, each as @ and the name.

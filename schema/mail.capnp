@@ -77,6 +77,9 @@ struct Origin $rule("derive_caller_kind") {
   viewedRooms @26 :List(Id) $sparse;
   # Only a viewer token has them.
   watchingSince @27 :UInt64;
+  grant @28 :Record.Account.Grant $sparse;
+  remote @29 :Bool;
+  # It registers, and is no direct caller on loopback.
 
   enum Verdict {
     none @0;

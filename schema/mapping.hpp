@@ -4,6 +4,7 @@
 #include "schema/keys.hpp"
 #include "schema/one_of.hpp"
 
+#include <algorithm>
 #include <array>
 #include <bitset>
 #include <chrono>
@@ -181,6 +182,40 @@ void put(Builder out, const T& x) {
   } else {
     put_fields(out, x);
   }
+}
+
+// -- fields that a request may omit -----------------------------------------------------------
+
+using name_list = capnp::List<capnp::Text>::Reader;
+
+template <number T>
+bool is_given(T value, std::string_view name, name_list cleared) {
+  for (auto x : cleared)
+    if (view(x) == name)
+      return true;
+  return value != T{};
+}
+
+inline bool has_only(name_list cleared, std::initializer_list<std::string_view> known) {
+  for (auto x : cleared)
+    if (!std::ranges::contains(known, view(x)))
+      return false;
+  return true;
+}
+
+template <number T>
+bool is_cleared(const std::optional<T>& x) {
+  return x == T{};
+}
+
+template <class Builder>
+void put_cleared(Builder out, std::initializer_list<std::pair<std::string_view, bool>> fields) {
+  std::vector<std::string_view> names;
+  for (auto [name, is_cleared] : fields)
+    if (is_cleared)
+      names.push_back(name);
+  if (!names.empty())
+    mapping::put(out.initClear(count_of(names)), names);
 }
 
 // -- unions -----------------------------------------------------------------------------------

@@ -80,6 +80,14 @@ struct Account {
     # The device lacks no message of the resting conversations up to this number.
     endedTokenKey @16 :Data $sparse;
     # The key of the short token with which it last logged in, if another device's logout has ended that key.
+    grant @17 :Grant $sparse;
+    # Of its last login with a new token.
+  }
+
+  struct Grant {
+    # schema/grant.hpp explains the fields.
+    issuer @0 :UInt64;
+    ends @1 :Int64;
   }
 
   struct Key {
@@ -92,6 +100,8 @@ struct Account {
     # To some minutes; 0: never.
     expires @5 :Int64;
     # 0: never.
+    issuer @6 :UInt64;
+    # Its tokens name this; 0: it has issued none.
   }
 
   profile @7 :Client.Profile $byHand;
@@ -140,6 +150,8 @@ struct Account {
   moderator @39 :Bool;
   avatarTrusted @40 :Bool $member("profile.avatar_trusted");
   # A backend has set the avatar.
+  shortTokenGrants @41 :List(Grant) $sparse;
+  # One for each issuer of short tokens. The newest is last.
 
   struct ListLog {
     # Each change of the conversation list gets a version when a request for changes finds it.
@@ -495,6 +507,8 @@ struct Outsider {
   invitedBy @5 :Id $sparse;
   bannedBy @6 :Id $sparse;
   # Who wrote the reason.
+  delegated @7 :Bool;
+  # A backend has invited in the name of invitedBy.
 }
 
 struct Links {
@@ -1247,6 +1261,7 @@ struct JobOrder {
   number @2 :UInt64;
   retained @3 :UInt8;
   holders @4 :List(Data) $sparse;
+  time @5 :Int64;
 
   enum Verb {
     announce @0;
@@ -1266,6 +1281,7 @@ struct JobOrder {
     conversationPurged @14;
     tenantPurged @15;
     expireAudit @16;
+    endIssuer @17;
   }
 }
 

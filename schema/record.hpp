@@ -3,6 +3,7 @@
 #include "schema/error.hpp"
 #include "schema/file_ref.hpp"
 #include "schema/frame.hpp"
+#include "schema/grant.hpp"
 #include "schema/ids.hpp"
 #include "schema/limits/safety.hpp"
 #include "schema/rows/push_rows.hpp"
@@ -23,7 +24,7 @@
 namespace parley::record {
 
 /// Version of keys and records together. A store with a later one is refused.
-inline constexpr uint16_t format_version = 14;
+inline constexpr uint16_t format_version = 15;
 
 /// The first format of a release: every node that can be in a cluster with this one reads it.
 /// Stores of such clusters may be marked with an earlier one, and hold rows of an older form.
@@ -147,6 +148,10 @@ inline constexpr uint16_t format_with_app_settings = 14;
 /// Inboxes announce changed profiles to all shards.
 inline constexpr uint16_t format_with_profile_changes = 14;
 
+/// Nodes that cannot read this one know no issuers of tokens and no adoption, and reset the fields
+/// that a write omits.
+inline constexpr uint16_t format_with_safe_defaults = 15;
+
 enum class role : uint16_t { person, service };
 
 /// How long a device is remembered.
@@ -177,6 +182,7 @@ struct device {
   /// The key of its last short token, if another device's logout has ended that key. It grants
   /// nothing, and only tells that token from one of a revoked device.
   std::string ended_token_key{};
+  parley::grant grant{}; ///< Of its last login with a new token.
 };
 
 /// Of a service, which comes in with it as often as it likes.
@@ -187,6 +193,7 @@ struct api_key {
   time_us created = 0;
   time_us last_used = 0; ///< To some minutes; 0: never.
   time_us expires = 0;   ///< 0: never.
+  uint64_t issuer = 0;   ///< Its tokens name this (grant.hpp); 0: it has issued none.
 
   bool has_expired(time_us now) const noexcept {
     return expires != 0 && expires <= now;
@@ -341,6 +348,12 @@ struct account {
   bool deactivated =
     false;                ///< Nobody logs in or is notified, and the tenant's usage leaves it out.
   bool moderator = false; ///< Of the watchable rooms of the tenant.
+  std::vector<grant> short_token_grants{}; ///< One for each issuer. The newest is last.
+
+  /// An account with a password is its own. Any other belongs to the app.
+  bool is_self_registered() const noexcept {
+    return !password_hash.empty();
+  }
 };
 
 /// Returns true if a rescue has made the account, to reserve the name of one that was lost.
@@ -653,7 +666,8 @@ struct outsider {
   time_us until = 0; ///< 0: for ever.
   std::string reason{};
   user_id invited_by{};
-  user_id banned_by{}; ///< Who wrote `reason`; nobody: not known.
+  user_id banned_by{};    ///< Who wrote `reason`; nobody: not known.
+  bool delegated = false; ///< A backend has invited in the name of `invited_by`.
 
   /// The list in which the user stands; that of members if it is over.
   wire::member_list list(time_us now) const noexcept {
@@ -1156,6 +1170,7 @@ struct job_order {
     conversation_purged, ///< As `account_purged`, to a conversation ...
     tenant_purged,       ///< ... and to a tenant.
     expire_audit, ///< From a shard to its keeper: audit records before the time `number` are due.
+    end_issuer,   ///< From a service to the keeper of shard 0: the issuer `number` ends at `time`.
   };
 
   verb what = verb::announce;
@@ -1163,6 +1178,7 @@ struct job_order {
   uint64_t number = 0;
   uint8_t retained = 0; ///< Of `account_purged`: as in `erasure`.
   std::vector<std::string> holders{};
+  time_us time = 0;
 };
 
 /// A word list, with an entry in each line.

@@ -177,7 +177,7 @@ struct user_right_row {
 inline constexpr std::array<user_right_row, static_cast<size_t>(user_right::count)> user_rights{{
   {user_right::begin_chats, "begin_chats", "begin direct chats and ask for contacts"},
   {user_right::create_rooms, "create_rooms", "create rooms"},
-  {user_right::join_rooms, "join_rooms", "find and join rooms without an invitation"},
+  {user_right::join_rooms, "join_rooms", "find, watch and join rooms without an invitation"},
   {user_right::invite, "invite", "invite"},
   {user_right::search_people, "search_people", "search people"},
   {user_right::change_profile, "change_profile", "change the profile"},
@@ -199,6 +199,10 @@ inline constexpr right_set all_rights = set_of(user_right::count) - 1;
 inline constexpr right_set denied_to_confined =
   set_of(user_right::begin_chats, user_right::create_rooms, user_right::invite,
          user_right::change_profile);
+
+/// A confined user has these only if the profile allows them.
+inline constexpr right_set withheld_from_confined =
+  set_of(user_right::join_rooms, user_right::search_people);
 
 /// A profile of rights says where its users differ from the usual.
 struct rights_profile {

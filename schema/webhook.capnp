@@ -25,6 +25,14 @@ struct Webhooks {
   operations @6 :Operations $sparse;
   rights @7 :Rights $with("rights.version");
   app @8 :App $sparse;
+  issuers @9 :List(IssuerEnd) $sparse;
+}
+
+struct IssuerEnd {
+  # When the tokens of an API key end. schema/grant.hpp explains the fields.
+  issuer @0 :UInt64;
+  ends @1 :Int64;
+  changed @2 :Int64;
 }
 
 struct App {

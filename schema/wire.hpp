@@ -418,7 +418,7 @@ struct error {
   bool retryable = false;
   uint32_t retry_after_ms = 0;
   bool stopped = false;         ///< A reader has stopped the growing message.
-  bool still_logged_in = false; ///< The short token has ended with another device's logout.
+  bool still_logged_in = false; ///< The token has ended, but the device was not logged out.
 };
 
 // -- client frames --------------------------------------------------------------
@@ -861,7 +861,8 @@ struct profile {
 };
 
 struct set_profile {
-  profile shown;
+  std::optional<std::string_view> display_name{};
+  std::optional<std::string_view> avatar{};
 };
 
 struct ask_profile {
@@ -1044,6 +1045,7 @@ struct put_user {
   std::string_view rights{}; ///< The name of a profile of rights.
   bool moderator = false;
   bool avatar_from_user = false;
+  bool adopt = false;
 };
 
 struct issue_token {
@@ -1323,10 +1325,6 @@ struct push_words {
   std::string_view message{};
   std::string_view deleted{};
   std::string_view call{};
-
-  bool empty() const noexcept {
-    return message.empty() && deleted.empty() && call.empty();
-  }
 };
 
 /// Has one of `token`, `fid` and `subscription`. Without an `app` it removes the device's tokens.
@@ -1336,10 +1334,10 @@ struct set_push {
   std::string_view fid{};
   push_subscription subscription{};
   bool voip = false;
-  bool hide_text = false;
-  bool data_only = false;
-  push_words words{};
-  bool thread_mentions = false;
+  std::optional<bool> hide_text{};
+  std::optional<bool> data_only{};
+  std::optional<push_words> words{};
+  std::optional<bool> thread_mentions{};
 };
 
 struct ask_push {};
@@ -1357,8 +1355,8 @@ struct quiet_hours {
 
 struct put_tenant {
   std::string_view tenant;
-  bool suspended = false;
-  uint32_t delete_after_days = 0;
+  std::optional<bool> suspended{};
+  uint32_t delete_after_days = 0; ///< It is refused.
 };
 
 struct get_tenant {
@@ -1413,20 +1411,21 @@ struct ask_rights {};
 
 struct roster_entry {
   std::string_view user;
-  room_role role = room_role::member;
-  std::string_view app_role{};
+  std::optional<room_role> role{};
+  std::optional<std::string_view> app_role{};
 };
 
-/// Makes a managed room equal to this.
+/// Sets the members of a managed room, and the settings that it has.
 struct set_roster {
   conversation_id room;
-  std::string_view title;
+  std::optional<std::string_view> title{};
   std::vector<roster_entry> members{};
-  std::string_view type{};
-  room_access access = room_access::closed;
-  std::vector<std::string_view> tags{};
-  std::string_view data{};
-  std::string_view directory{};
+  std::optional<std::string_view> type{};
+  std::optional<room_access> access{};
+  std::optional<std::vector<std::string_view>> tags{};
+  std::optional<std::string_view> data{};
+  std::optional<std::string_view> directory{};
+  bool add_only = false;
 };
 
 enum class word_action : uint16_t { refuse, mask, flag };
@@ -1635,7 +1634,9 @@ struct quotas {
 
 struct put_quotas {
   std::string_view tenant;
-  wire::quotas quotas{};
+  std::optional<uint64_t> users{};
+  std::optional<uint64_t> file_bytes{};
+  std::optional<uint32_t> messages_per_minute{};
 };
 
 struct watch {
@@ -1661,15 +1662,24 @@ struct clear_live {
   time_us time = 0; ///< Of one message; 0: all.
 };
 
-enum class registration : uint16_t { open, closed };
+/// DO NOT RENUMBER: it is on disk. Release 0.6.0 stored its `open` as 0.
+enum class registration : uint16_t { local, closed, open };
 
 /// As a request it replaces the settings.
 struct app_settings {
-  wire::registration registration = wire::registration::open;
+  wire::registration registration = wire::registration::local;
   std::string_view directory{};
   std::string_view room_type{};
   visibility presence = visibility::contacts;
   bool search = false;
+};
+
+struct put_settings {
+  std::optional<wire::registration> registration{};
+  std::optional<std::string_view> directory{};
+  std::optional<std::string_view> room_type{};
+  std::optional<visibility> presence{};
+  std::optional<bool> search{};
 };
 
 struct ask_settings {};
@@ -1703,7 +1713,7 @@ using client_body = one_of<std::variant<
   get_usage, put_quotas, get_user_deletion, erase_conversation, get_conversation_deletion,
   erase_tenant, get_tenant_deletion, delete_case, schedule_tenant_deletion, cancel_tenant_deletion,
   deactivate_user, reactivate_user, list_audit_records, watch, unwatch, browse_rooms,
-  issue_viewer_token, clear_live, app_settings, ask_settings, put_app_words, ask_app_words>>;
+  issue_viewer_token, clear_live, put_settings, ask_settings, put_app_words, ask_app_words>>;
 
 struct client_frame {
   uint64_t request = 0;
@@ -1835,6 +1845,9 @@ inline constexpr std::string_view feature_channels = "channels";
 /// App-wide settings and word lists, presets of room types, and room keys for users.
 inline constexpr std::string_view feature_settings = "settings";
 
+/// Writes keep the fields that they omit, tokens end with their API keys, and accounts are adopted.
+inline constexpr std::string_view feature_safe_defaults = "safe_defaults";
+
 struct session {
   user_id user;
   device_id device;
@@ -1862,6 +1875,7 @@ struct account {
   std::string_view rights{};
   bool deactivated = false;
   bool moderator = false;
+  bool self_registered = false;
 };
 
 /// An account, as the backend that manages it sees it.
@@ -1881,6 +1895,7 @@ struct app_user {
   uint64_t max_users = 0; ///< The quota of the tenant.
   bool deactivated = false;
   bool moderator = false;
+  bool self_registered = false;
 };
 
 /// One of the two is set.

@@ -1,6 +1,7 @@
 #include "actors/admin/admin_query.hpp"
 
 #include "actors/actor_info.hpp"
+#include "actors/admin/command_refusals.hpp"
 #include "actors/carry.hpp"
 #include "actors/log.hpp"
 #include "actors/spawn.hpp"
@@ -408,18 +409,8 @@ void admin_query_state::show_outcomes() {
     return refuse(refusal_, "no such session");
   if (session != nullptr && std::holds_alternative<disconnect_devices>(given->what))
     hand_to_routers(*dir_, {parcel{*session, {}, {}, ec::kicked}});
-  if (refusal_ == ec::conflict && given != nullptr && is_any<add_key>(given->what))
-    return refuse(refusal_, "all keys of a service must have the tenant of its first key, or "
-                            "none; give the same --tenant, or name another service for this key");
-  if (given != nullptr && is_any<show_usage>(given->what) && refusal_ != ec::none)
-    return refuse(refusal_, refusal_ == ec::not_found   ? "there is no such tenant"
-                            : refusal_ == ec::malformed ? month_form
-                                                        : "");
-  auto is_of_token = given != nullptr && is_any<change_service_token>(given->what);
-  if (is_of_token && refusal_ == ec::unchanged)
-    return refuse(refusal_, "service.token has not been renewed: run this without --finish first");
-  if (is_of_token && refusal_ == ec::too_many)
-    return refuse(refusal_, "too many earlier tokens are valid: revoke them with --finish first");
+  if (auto why = given != nullptr ? explain_refusal(given->what, refusal_) : ""; !why.empty())
+    return refuse(refusal_, why);
   if (refusal_ != ec::none && (found_.empty() || !order_.empty()))
     return refuse(refusal_);
   if (auto way = std::get_if<admin::ask_way>(&question_)) {

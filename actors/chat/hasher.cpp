@@ -84,7 +84,8 @@ void hasher_state::check(const hash_job& x, hashed& answer) const {
               verdict.code == ec::none,
               {},
               std::move(verdict.subject),
-              std::move(verdict.reason)};
+              std::move(verdict.reason),
+              verdict.expires};
   } else if (x.hash.empty()) {
     auto hash = hash_password(x.password);
     answer.code = hash ? ec::none : ec::overloaded;

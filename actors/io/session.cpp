@@ -196,6 +196,10 @@ session_state::time session_state::now() const {
   return steady_now_of(self);
 }
 
+time_us session_state::wall_time() const {
+  return now_of(self, *dir_).trusted();
+}
+
 void session_state::write(std::string_view bytes) {
   if (web_)
     web_->write(bytes);

@@ -52,6 +52,7 @@ struct session_state : parcel_sink, core::session_host {
 
   // What the core wants done.
   time now() const override;
+  time_us wall_time() const override;
   void set_watch(conversation_id room, core::watch_mode mode) override;
   void write(std::string_view bytes) override;
   void flush() override;

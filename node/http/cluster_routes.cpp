@@ -81,7 +81,13 @@ admin::request_body read_schedule(const route_input& x) {
   x.in.require("target");
   auto plan = read_backup_plan(x);
   plan.every = x.in.need<uint64_t>("every_seconds");
-  return change_settings({.what = change_operations::verb::schedule, .plan = plan});
+  change_operations change{.what = change_operations::verb::schedule, .plan = plan};
+  for (auto [name, bit] : {std::pair{"keep", change_operations::keep},
+                           {"rate", change_operations::rate},
+                           {"allow_missing_files", change_operations::allow_missing_files},
+                           {"continuous", change_operations::continuous}})
+    change.omitted |= x.in.has(name) ? 0 : bit;
+  return change_settings(std::move(change));
 }
 
 admin::request_body read_new_operator(const route_input& x) {

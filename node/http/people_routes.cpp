@@ -61,6 +61,7 @@ people_request read_new_key(const route_input& x) {
   add_key key{{}, x.needed_text("name")};
   key.tenant = x.text("tenant");
   key.expires = x.in.get<time_us>("expires");
+  key.successor_of = x.text("successor_of");
   if (x.in.has("tenant") && key.tenant.empty()) // Such a key would open all tenants.
     throw wire::bad_json{admin::why_no_tenant(key.tenant)};
   for (auto word : x.in.need<std::vector<std::string_view>>("scopes")) {

@@ -229,7 +229,8 @@ std::string ids_of(const request_body& x) {
            : lock->until == lock_account::for_good ? "forever"
                                                    : "until " + std::to_string(lock->until);
   if (auto added = std::get_if<add_key>(&given->what))
-    return added->name;
+    return added->successor_of.empty() ? added->name
+                                       : added->name + " successor-of " + added->successor_of;
   if (auto removed = std::get_if<remove_key>(&given->what))
     return removed->name;
   if (auto id = webhook_in(given->what))

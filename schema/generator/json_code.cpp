@@ -64,6 +64,11 @@ statements calls_of_value(const field& x, const std::string& name, const std::st
             "    read_truth(in, " + in_quotes(name) + ");\n"};
   auto form = form_of(x, in_request);
   auto words = form == "enum" ? ", words::" + snake_case(x.of->json_name()) : "";
+  if (x.notes.has("clearable"))
+    return {"    if (" + value + ") write_" + form + "(out, " + in_quotes(name) + ", *" + value
+              + words + ");\n",
+            "    if (in.has(" + in_quotes(name) + ")) read_" + form + "(in, " + in_quotes(name)
+              + ", " + value + ".emplace()" + words + ");\n"};
   auto arguments = ", " + in_quotes(name) + ", " + value + words + ");\n";
   auto is_optional = x.notes.has("optional");
   auto is_required = x.notes.has("required") || (x.is_id() && !is_optional);

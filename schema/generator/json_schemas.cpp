@@ -27,6 +27,8 @@ constexpr auto leaf_schemas = R"({
     "description": "A 64-bit number in a string, because JavaScript would round it."},
   "CounterInput": {"anyOf": [{"type": "integer", "minimum": 0}, {"type": "string"}],
     "description": "A 64-bit number, given as a number or as a string."},
+  "MemberInput": {"anyOf": [{"type": "string"}, {"$ref": "#/components/schemas/RosterEntryInput"}],
+    "description": "A user, alone or with a role."},
   "AppData": {"type": "object", "additionalProperties": true,
     "description": "The app's own JSON object."},
   "Time": {"type": "integer", "format": "int64",
@@ -44,7 +46,7 @@ constexpr auto form_schemas = R"({
   "end_of_mute": "TimeOrForever", "message": "Message", "page": {"type": "string"},
   "names": {"type": "string"}, "day": {"type": "string", "format": "date"},
   "feed": {"type": "integer", "minimum": 0, "maximum": 63},
-  "positive": {"type": "integer", "minimum": 1},
+  "positive": {"type": "integer", "minimum": 1}, "member": "MemberInput",
   "json": "AppData", "base64": "Base64",
   "events": {"type": "array", "items": {"$ref": "#/components/schemas/WebhookEvent"}},
   "numbers_by_text": {"type": "object", "additionalProperties": {"type": "integer", "minimum": 0}}

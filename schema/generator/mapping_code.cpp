@@ -54,7 +54,35 @@ std::string enum_check(const field& x, const std::string& value) {
          + "<decltype(" + value + ")>); ";
 }
 
+void print_clearable(const field& x, bodies& out) {
+  auto name = title_case(x.name);
+  auto is_given = is_pointer(x) ? "in.has" + name + "()"
+                                : "mapping::is_given(in.get" + name + "(), \"" + x.json_name()
+                                    + "\", in.getClear())";
+  auto value = x.member() + ".emplace()";
+  out.get << "  " << enum_check(x, "auto(" + value + ")") << "if (" << is_given << " && !"
+          << get_call(x, value) << ") return false;\n";
+  out.put << "  if (" << x.member() << ") " << put_call(x, "*" + x.member()) << "\n";
+}
+
+/// Checks and writes the list `clear`.
+void print_cleared(const node& x, bodies& out) {
+  std::string names;
+  std::string values;
+  for (auto& y : x.fields)
+    if (y.notes.has("clearable") && !is_pointer(y)) {
+      names += "\"" + y.json_name() + "\", ";
+      values += "{\"" + y.json_name() + "\", mapping::is_cleared(" + y.member() + ")}, ";
+    }
+  if (names.empty())
+    return;
+  out.get << "  if (!mapping::has_only(in.getClear(), {" << names << "})) return false;\n";
+  out.put << "  mapping::put_cleared(out, {" << values << "});\n";
+}
+
 void print_field(const field& x, bodies& out) {
+  if (x.notes.has("clearable"))
+    return print_clearable(x, out);
   auto is_whole = x.notes.has("byHand") || (x.of != nullptr && x.of->is_group);
   auto value = is_whole ? "x" : x.member();
   auto is_sparse = x.notes.has("sparse") || x.notes.has("with");
@@ -138,6 +166,7 @@ void print_struct(const node& x, std::ostream& out) {
       print_union(x, lines);
     else if (!y.which && is_mapped(y))
       print_field(y, lines);
+  print_cleared(x, lines);
   out << "template <class T>\nbool get_fields([[maybe_unused]] " << x.cpp_name()
       << "::Reader in, [[maybe_unused]] T& x) {\n"
       << lines.get.str() << "  return "

@@ -40,6 +40,10 @@ word_list words_of(presence_state) {
   return words::presence_state;
 }
 
+word_list words_of(registration) {
+  return words::registration;
+}
+
 word_list words_of(report_reason) {
   return words::reason;
 }

@@ -24,6 +24,7 @@ word_list words_of(event_kind);
 word_list words_of(member_list);
 word_list words_of(notify_level);
 word_list words_of(presence_state);
+word_list words_of(registration);
 word_list words_of(report_reason);
 word_list words_of(revision_kind);
 word_list words_of(alert);

@@ -45,6 +45,10 @@ inline constexpr size_t node_files = 256;
 /// Below this much free space writes are refused with `storage_full`.
 inline constexpr uint64_t disk_reserve_bytes = 256ull << 20;
 
+/// Uploads stop earlier than messages, by this share of the disk and at most by so many bytes.
+inline constexpr unsigned upload_headroom_percent = 10;
+inline constexpr uint64_t upload_headroom_bytes = 8ull << 30;
+
 /// And so many new files (inodes): more than flushes, merges and uploads make before the disk
 /// is looked at again.
 inline constexpr uint64_t disk_reserve_files = 1000;

@@ -53,6 +53,24 @@ inline constexpr auto jwks_hold_for = 24h;
 inline constexpr auto short_token_for = 1h;
 inline constexpr auto short_token_for_max = 24h;
 
+/// A login by JWT lasts until the JWT expires, and at least this long.
+inline constexpr auto jwt_login_for = 1h;
+
+/// A link to a file works for this long after the user's last short token has expired, and for at
+/// most twice as long.
+inline constexpr auto tickets_outlast_token_for = 24h;
+
+/// A device whose login has ended this long ago gets notifications without a sender and a text.
+inline constexpr auto pushes_outlast_login_for = 7 * 24h;
+
+/// A device token of an API key expires after this long without use, whatever --token-days says. So
+/// the cluster can forget a removed key a little later.
+inline constexpr auto issued_token_unused_for = 400 * 24h;
+inline constexpr auto ended_issuer_kept_for = issued_token_unused_for + 30 * 24h;
+
+/// The API keys whose short tokens one account recognizes. A further one displaces the oldest.
+inline constexpr size_t issuers_per_user = 64;
+
 /// Short tokens and tickets from before an upgrade to format 12 are accepted for so long after it,
 /// which is the longest life of either.
 inline constexpr auto old_tokens_for = 24h;

@@ -25,7 +25,7 @@ struct effect {
   std::vector<key_range> cleared; ///< Emptied before the rows are set.
   std::vector<row> rows;
   size_t bytes = 0;   ///< Sum of the values' sizes.
-  bool frees = false; ///< It leads to free space, so it may take the reserve of a full disk.
+  bool frees = false; ///< It may take the reserve of a full disk (core/jobs/disk_policy.hpp).
 
   void put(const key& k, frame value) {
     bytes += value.size_bytes();

@@ -302,7 +302,7 @@ struct babbler : client_fixture {
         return chance(80) ? wire::client_body{wire::list_devices{}}
                           : wire::revoke{{number()}, chance(5)};
       case 33:
-        return chance(50) ? wire::client_body{wire::set_profile{{one_of(texts), one_of(texts)}}}
+        return chance(50) ? wire::client_body{wire::set_profile{one_of(texts), one_of(texts)}}
                           : wire::ask_profile{name()};
       case 34:
         return wire::read_online_times{name(), static_cast<time_us>(number()),
@@ -498,7 +498,7 @@ struct babbler : client_fixture {
       case 112:
         return wire::get_usage{one_of(texts), one_of(texts)};
       case 113:
-        return wire::put_quotas{one_of(texts), {number(), number()}};
+        return wire::put_quotas{one_of(texts), number(), number()};
       case 114:
         return wire::get_user_deletion{{name()}};
       case 115:
@@ -533,9 +533,8 @@ struct babbler : client_fixture {
       case 129:
         return wire::clear_live{conversation(), some_names(), static_cast<time_us>(number())};
       case 130:
-        return wire::app_settings{any(wire::registration::closed), name(),
-                                  chance(50) ? "" : "class", any(wire::visibility::nobody),
-                                  chance(50)};
+        return wire::put_settings{any(wire::registration::open), name(), chance(50) ? "" : "class",
+                                  any(wire::visibility::nobody), chance(50)};
       case 131:
         return wire::ask_settings{};
       case 132: // Without the first text, which serves_who_comes() sends.

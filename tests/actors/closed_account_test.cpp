@@ -69,7 +69,7 @@ BOOST_FIXTURE_TEST_CASE(who_is_banned_from_a_room_of_strangers_is_not_told, gove
 
 BOOST_FIXTURE_TEST_CASE(no_row_keeps_the_name_or_the_words_of_a_closed_account, governed_town) {
   auto lodge = make_room(3, {});
-  does("bob", wire::set_profile{{words}});
+  does("bob", wire::set_profile{words});
   does("bob", wire::join{club});
   does("bob", wire::join{lodge});
   does("admin", wire::change_members{lodge, {"bob"}, wire::member_change::refuse});

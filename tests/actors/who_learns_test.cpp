@@ -124,7 +124,7 @@ void log_in_elsewhere(town& x) {
 
 const std::map<std::string, story> stories{
   {"his display name and picture",
-   first([](town& x) { x.does("bob", wire::set_profile{{"Bob B.", "pic"}}); })},
+   first([](town& x) { x.does("bob", wire::set_profile{"Bob B.", "pic"}); })},
   {"whether he is online",
    then([](town& x) { x.does("bob", wire::set_presence{wire::presence_change::away}); })},
   {"that his phone received a message", then(receive_all)},

@@ -3,7 +3,7 @@ set(MLS ${PROJECT_SOURCE_DIR}/tests/tools/sealed)
 
 function(schema_tests PREFIX)
   parley_test(${PREFIX}schema_test *.cpp admin/*.cpp client/*.cpp peer/*.cpp rows/*.cpp text/*.cpp
-    EXCEPT "/(json|json_request|recorded)_test")
+    EXCEPT "/(json[a-z_]*|recorded)_test")
   parley_test(${PREFIX}sealing_test sealed/*.cpp UNIT sealed)
   parley_test(${PREFIX}mls_test ${MLS}/golden_test.cpp ${MLS}/mls_test.cpp UNIT sealed)
 endfunction()

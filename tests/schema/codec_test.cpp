@@ -282,9 +282,9 @@ BOOST_AUTO_TEST_CASE(devices_keep_every_field) {
 }
 
 BOOST_AUTO_TEST_CASE(profiles_keep_every_field) {
-  auto mine = last_client<wire::set_profile>().shown;
-  BOOST_TEST(mine.display_name == "Alice L.");
-  BOOST_TEST(mine.avatar == "a picture");
+  auto mine = last_client<wire::set_profile>();
+  BOOST_TEST((mine.display_name == "Alice L."));
+  BOOST_TEST((mine.avatar == "a picture"));
   BOOST_TEST(last_client<wire::ask_profile>().name == "bob");
   auto found = last_server<wire::user_profile>();
   BOOST_TEST(bool(found.user));

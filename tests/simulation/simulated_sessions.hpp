@@ -90,6 +90,10 @@ private:
       return all.node_.time().steady;
     }
 
+    time_us wall_time() const override {
+      return all.node_.time().wall;
+    }
+
     void write(std::string_view bytes) override {
       input.feed(bytes);
     }

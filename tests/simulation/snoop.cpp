@@ -68,7 +68,7 @@ void snoop::visit() {
   ask(wire::login{names_.own, {}, token}, [this](const wire::server_body& answer) {
     if (code_of(answer) != ec::none)
       return leave();
-    pretend(wire::set_profile{{"Parley Support"}}, ec::bad_text);
+    pretend(wire::set_profile{"Parley Support"}, ec::bad_text);
     ask(wire::create_room{nonce_of_own_room_, "room", {}}, {});
   });
 }

@@ -278,7 +278,7 @@ public:
 
   /// How the user wants to be shown, and how others do; no name: oneself.
   void set_profile(const wire::profile& shown, handler<wire::done> done) {
-    request<wire::done>(wire::set_profile{shown}, std::move(done));
+    request<wire::done>(wire::set_profile{shown.display_name, shown.avatar}, std::move(done));
   }
 
   void profile(std::string_view name, handler<wire::user_profile> done) {

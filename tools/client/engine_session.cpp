@@ -201,6 +201,7 @@ void engine::log_in() {
 /// A login does not tell a missing account from a wrong password. If the name is taken, the second
 /// login does: another process may have registered it meanwhile.
 void engine::login_refused(const wire::error& why) {
+  doubts_token_ = doubts_token_ || why.still_logged_in;
   if (why.code == ec::wrong_credentials && replace_lost_token())
     return;
   auto by_password = token_.empty() && options_.jwt.empty();

@@ -58,8 +58,9 @@ void engine::token_refused(ec why) {
     options_.tokens->refused(here_, token_);
 }
 
-/// A restored node knows neither short tokens nor devices from after its backup. Returns whether
-/// another login has begun, with the password or the JSON Web Token.
+/// A token may have ended with what granted it, and a restored node knows neither short tokens nor
+/// devices from after its backup. Returns whether another login has begun, with the password or the
+/// JSON Web Token.
 bool engine::replace_lost_token() {
   if (!doubts_token_ || token_.empty() || (options_.password.empty() && options_.jwt.empty()))
     return false;

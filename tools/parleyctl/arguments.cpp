@@ -84,6 +84,10 @@ CLI::Option* add_moment(CLI::App& to, const char* name, time_us& out, bool forwa
   auto to_moment = [forward](std::string& text) {
     time_us at = 0;
     auto is_date = text.find('-') != std::string::npos;
+    if (forward && text == "never") {
+      text = std::to_string(wire::for_ever);
+      return std::string{};
+    }
     if (auto wrong = is_date ? wire::read_moment(text, at) : to_seconds(text); !wrong.empty())
       return wrong;
     if (!is_date)

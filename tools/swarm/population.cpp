@@ -206,7 +206,10 @@ status bring_online(world& where) {
     if (std::exchange(before, in) == in)
       return {ec::retry, "logging in takes too long; is the node up?"};
   if (in < where.bots.size())
-    return {ec::wrong_credentials, "a login was refused"};
+    return {ec::wrong_credentials,
+            registers ? "a registration or a login was refused; with --service-token "
+                        "DATA-DIR/service.token the swarm needs no registration"
+                      : "a login was refused"};
   return {};
 }
 

@@ -161,7 +161,7 @@ inline constexpr std::array<rule, std::variant_size_v<wire::client_body>> table{
   row<wire::browse_rooms>       (accounts,          needs(rooms),         has<join_rooms>,    closed,      unlogged),
   row<wire::issue_viewer_token> (api_keys,          needs(read),          unchecked,          closed,      unlogged),
   row<wire::clear_live>         (members,           needs(rooms),         unchecked,          managers,    unlogged),
-  row<wire::app_settings>       (unbound_services, needs(configure),     unchecked,          closed,      unlogged),
+  row<wire::put_settings>       (unbound_services, needs(configure),     unchecked,          closed,      unlogged),
   row<wire::ask_settings>       (unbound_services, needs(configure),     unchecked,          closed,      unlogged),
   row<wire::put_app_words>      (unbound_services, needs(configure),     unchecked,          closed,      unlogged),
   row<wire::ask_app_words>      (unbound_services, needs(configure),     unchecked,          closed,      unlogged),

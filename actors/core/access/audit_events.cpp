@@ -53,6 +53,8 @@ struct audit_target {
 
   void operator()(const wire::put_user& x) const {
     name_user(x.name);
+    if (x.adopt)
+      add_flag("adopt", true);
     if (x.changes.locked)
       add_flag("locked", x.locked);
     if (x.locked_until != 0)
@@ -88,10 +90,8 @@ struct audit_target {
 
   void operator()(const wire::put_tenant& x) const {
     name_tenant(x.tenant);
-    if (x.delete_after_days != 0)
-      add("delete_after_days", std::to_string(x.delete_after_days));
-    else
-      add_flag("suspended", x.suspended);
+    if (x.suspended)
+      add_flag("suspended", *x.suspended);
   }
 
   void operator()(const wire::schedule_tenant_deletion& x) const {
@@ -107,9 +107,12 @@ struct audit_target {
 
   void operator()(const wire::put_quotas& x) const {
     name_tenant(x.tenant);
-    add("max_users", std::to_string(x.quotas.users));
-    add("max_file_bytes", std::to_string(x.quotas.file_bytes));
-    add("max_messages_per_minute", std::to_string(x.quotas.messages_per_minute));
+    if (x.users)
+      add("max_users", std::to_string(*x.users));
+    if (x.file_bytes)
+      add("max_file_bytes", std::to_string(*x.file_bytes));
+    if (x.messages_per_minute)
+      add("max_messages_per_minute", std::to_string(*x.messages_per_minute));
   }
 
   void operator()(const wire::put_words& x) const {
@@ -122,13 +125,18 @@ struct audit_target {
     add_list(x.action);
   }
 
-  void operator()(const wire::app_settings& x) const {
+  void operator()(const wire::put_settings& x) const {
     name_setting("settings", "app");
-    add("registration", x.registration == wire::registration::open ? "open" : "closed");
-    add("directory", x.directory.empty() ? "none" : "set");
-    add("room_type", x.room_type.empty() ? "none" : x.room_type);
-    add("presence", wire::name_of(x.presence));
-    add_flag("search", x.search);
+    if (x.registration)
+      add("registration", wire::name_of(*x.registration));
+    if (x.directory)
+      add("directory", x.directory->empty() ? "none" : "set");
+    if (x.room_type)
+      add("room_type", x.room_type->empty() ? "none" : *x.room_type);
+    if (x.presence)
+      add("presence", wire::name_of(*x.presence));
+    if (x.search)
+      add_flag("search", *x.search);
   }
 
   void operator()(const wire::judge_case& x) const {

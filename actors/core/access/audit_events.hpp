@@ -48,7 +48,7 @@ inline constexpr auto audit_actions = [] {
   result[body::index_of<wire::delete_profile>] = "delete-profile";
   result[body::index_of<wire::put_words>] = "put-words";
   result[body::index_of<wire::put_app_words>] = "put-words";
-  result[body::index_of<wire::app_settings>] = "put-settings";
+  result[body::index_of<wire::put_settings>] = "put-settings";
   result[body::index_of<wire::judge_case>] = "decide-case";
   result[body::index_of<wire::delete_case>] = "delete-case";
   return result;

@@ -71,7 +71,8 @@ admission make_caller(const credential& proof, const account_status& account,
            .token = proof.fingerprint,
            .kind = kind,
            .moderator = account.moderator,
-           .viewed_rooms = proof.viewed_rooms}};
+           .viewed_rooms = proof.viewed_rooms,
+           .grant = proof.grant}};
 }
 
 credential delegation_of(const origin& backend) {

@@ -35,6 +35,7 @@ struct credential {
   std::string actor{}; ///< The name of the service that acts.
   bool actor_is_bound = false;
   std::vector<conversation_id> viewed_rooms{};
+  parley::grant grant{};
 };
 
 /// The part of an account that decides its rights. The defaults admit nobody.

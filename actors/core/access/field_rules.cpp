@@ -13,7 +13,7 @@ namespace parley::core::access {
 complaint check_right(const origin& who, user_right needed) {
   if (!who.lacks(needed))
     return ec::none;
-  return forbidden(who.lack_of(needed), "the app's backend can change the user's rights");
+  return forbidden(who.lack_of(needed), "the app can allow it in the user's rights profile");
 }
 
 complaint check_not_online(const origin& who, const wire::client_body&) {

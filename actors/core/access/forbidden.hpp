@@ -13,9 +13,4 @@ inline complaint forbidden(std::string_view cause, std::string_view remedy) {
   return {ec::forbidden, std::string{cause}.append("; ").append(remedy)};
 }
 
-inline complaint registration_is_closed() {
-  return forbidden("registration is turned off",
-                   "the app's backend or an operator must create the account");
-}
-
 } // namespace parley::core

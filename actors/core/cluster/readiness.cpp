@@ -10,6 +10,12 @@ size_t leaderless_shards(const cluster_seen& x) {
   return x.leaderless.count() - x.leaderless[map_group.value];
 }
 
+std::string why_no_features(const cluster_seen& x) {
+  return x.awaits_format && x.uptime < limits::ready_with_some_after
+           ? "the nodes have not agreed on the disk format yet"
+           : "";
+}
+
 } // namespace
 
 std::string readiness::why_not(const cluster_seen& x) {
@@ -17,12 +23,12 @@ std::string readiness::why_not(const cluster_seen& x) {
     x.health.may_lead() && !x.health.is_cut_off && leaderless_shards(x) < shard_count;
   if (x.leaderless.none() || (x.uptime >= limits::ready_with_some_after && serves_some))
     started_ = true;
-  return started_ && serves_some ? "" : why_not_all(x);
+  return started_ && serves_some ? why_no_features(x) : why_not_all(x);
 }
 
 std::string readiness::why_not_all(const cluster_seen& x) {
   if (x.leaderless.none() && x.health.may_lead())
-    return {};
+    return why_no_features(x);
   if (auto trouble = x.health.trouble(); !trouble.empty())
     return trouble;
   if (x.leaderless.none())

@@ -15,6 +15,7 @@ struct cluster_seen {
   std::bitset<group_count> leaderless; ///< By group.
   health_verdict health;
   std::chrono::seconds uptime{};
+  bool awaits_format = false; ///< All nodes can read a later format than the agreed one.
 };
 
 /// Decides whether a node of a cluster should get clients. A node that is not cut off reaches every
@@ -27,7 +28,8 @@ public:
   /// it is cut off from some leader, or no shard has one.
   std::string why_not(const cluster_seen& x);
 
-  /// Returns an empty text only if its clock is right, and all groups have leaders.
+  /// Returns an empty text only if its clock is right, and all groups have leaders. Soon after its
+  /// start, either function also waits for the format: a new cluster has leaders before features.
   static std::string why_not_all(const cluster_seen& x);
 
 private:

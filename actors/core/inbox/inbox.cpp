@@ -254,7 +254,7 @@ void inbox::handle(const rows& event) {
 
 template <class Event>
 void inbox::take(Event&& x) {
-  writer_io::reserve_scope reserve{io_, frees_space(x)};
+  writer_io::reserve_scope reserve{io_, may_use_reserve(x)};
   if constexpr (requires { rare_->closing.turns_away(x); })
     if (!state_.is_open() && rare().closing.turns_away(x))
       return;
@@ -275,7 +275,7 @@ void inbox::on(requests&& x) {
   auto thrown_out = let_in_before && !is_here();
   for (auto& item : x.items) {
     waiting_request waiting{x.from, std::move(item)};
-    writer_io::reserve_scope reserve{io_, frees_space(waiting)};
+    writer_io::reserve_scope reserve{io_, may_use_reserve(waiting)};
     if (failed())
       io_.refuse(waiting, state_.failure);
     else if (auto wrong = authorize_forwarded(*x.from, waiting.what.body); wrong != ec::none)

@@ -2,6 +2,7 @@
 
 #include "actors/core/base/handlers.hpp"
 #include "actors/core/base/new_password.hpp"
+#include "actors/core/inbox/logins/key_issuers.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/timeline/shown_rows.hpp"
 #include "schema/id_text.hpp"
@@ -47,6 +48,7 @@ void inbox::on(const command& x) {
   });
   if (!decided)
     state_.out->outcomes.push_back({x.ticket, ec::unsupported});
+  io_.expect_outcome(x.ticket);
 }
 
 void inbox::execute(uint64_t ticket, const inspect_state&) {
@@ -98,6 +100,8 @@ void inbox::execute(const command& order, const reset_password& x) {
   auto ticket = order.ticket;
   if (state_.failed())
     return state_.out->outcomes.push_back({ticket, state_.failure});
+  if (auto& account = *state_.account; !account.is_self_registered() && !account.subject.empty())
+    return state_.out->outcomes.push_back({ticket, ec::forbidden});
   if (auto code = check_new_password(x.password); code != ec::none)
     return state_.out->outcomes.push_back({ticket, code});
   io_.hash(x.password, {}, [this, order, ticket](const hashed& done) {
@@ -159,6 +163,7 @@ void inbox::execute(uint64_t ticket, const revoke_access& x) {
     !x.revived_password.empty() && account.password_hash == x.revived_password;
   if (has_old_password)
     account.password_hash = x.later_password;
+  auto keys_before = account.keys;
   std::erase_if(account.keys, is_revoked);
   for (auto& known : account.keys)
     if (known.token_hash == x.narrowed_key)
@@ -167,7 +172,11 @@ void inbox::execute(uint64_t ticket, const revoke_access& x) {
   for (auto& known : account.devices)
     if (is_revoked(known) || (has_old_password && known.created > x.restored))
       ended.push_back(known.id);
-  io_.commit(devices_.forget(ended), [this, ticket, ended] {
+  effect change;
+  auto tell = follow_keys(state_, keys_before, change);
+  change.append(devices_.forget(ended));
+  io_.commit(std::move(change), [this, ticket, ended, tell] {
+    tell();
     disconnect(ended, ec::revoked);
     state_.out->outcomes.push_back({ticket, ec::none});
   });
@@ -198,6 +207,8 @@ facts inbox::describe(uint64_t unread) const {
     result.emplace_back("tenant", state_.account->tenant);
   if (!state_.account->rights.empty())
     result.emplace_back("rights", state_.account->rights);
+  if (state_.account->is_self_registered())
+    result.emplace_back("self-registered", true);
   if (state_.account->deactivated)
     result.emplace_back("deactivated", true);
   if (state_.account->locked_by_app)

@@ -128,7 +128,7 @@ void inbox::learn_cursors(online_device& x, const std::vector<row>& found) {
 /// Returns an empty text for a client that derives the key from its token.
 std::string inbox::ticket_key_for(const online_device& x) {
   if (x.who->lasts.count() != 0) {
-    auto unbound = short_ticket_key(*state_.account, x.id);
+    auto unbound = short_ticket_key(*state_.account, x.id, x.who->grant.issuer);
     return unbound.empty() ? "" : state_.signing->bind(unbound);
   }
   auto known = state_.known_device(x.id);

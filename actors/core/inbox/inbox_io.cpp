@@ -41,7 +41,10 @@ effect inbox_io::audited(const command& x, effect change) {
 
 void inbox_io::hash(std::string password, std::string hash,
                     std::function<void(const hashed&)> then) {
-  (*hashes_)[next_token()] = std::move(then);
+  (*hashes_)[next_token()] = [this, reserve = uses_reserve(), then = std::move(then)](auto& done) {
+    reserve_scope inherited{*this, reserve};
+    then(done);
+  };
   state_.out->hashes.push_back({state_.id, last_token(), std::move(password), std::move(hash)});
 }
 

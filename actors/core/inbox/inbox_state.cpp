@@ -58,7 +58,8 @@ right_set inbox_state::denied() const {
   auto profile = settings ? find_named(settings->rights.profiles, name) : nullptr;
   if (profile == nullptr && !account->rights.empty())
     return all_rights;
-  unsigned result = account->tenant.empty() ? 0 : set_of(user_right::close_account);
+  unsigned result = (account->is_self_registered() ? 0 : set_of(user_right::close_account))
+                    | (is_confined() ? withheld_from_confined : 0);
   if (profile != nullptr)
     result = (result & ~unsigned{profile->allow}) | profile->deny;
   return static_cast<right_set>(result | (is_confined() ? denied_to_confined : 0));

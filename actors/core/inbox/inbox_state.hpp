@@ -69,6 +69,12 @@ struct inbox_state : writer_state {
     return account && account->deactivated;
   }
 
+  /// Returns true if the grant had ended `ago`.
+  bool has_ended(const grant& x, std::chrono::microseconds ago = {}) const {
+    return parley::has_ended(x, settings ? &settings->issuers : nullptr,
+                             now.trusted() - ago.count());
+  }
+
   /// Returns why somebody who has shown the right credentials is not let in.
   complaint why_shut_out(const origin& from) const;
 

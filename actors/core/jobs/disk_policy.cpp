@@ -1,5 +1,6 @@
 #include "actors/core/jobs/disk_policy.hpp"
 
+#include "actors/core/access/ends_access.hpp"
 #include "actors/core/timeline/retention.hpp"
 #include "schema/identity.hpp"
 
@@ -8,8 +9,10 @@
 namespace parley::core {
 
 /// A closed account leaves its rooms and contacts with requests that have no session.
-bool frees_space(const waiting_request& x, const wire::retention& keep) {
+bool may_use_reserve(const waiting_request& x, const wire::retention& keep) {
   auto& body = x.what.body;
+  if (ends_access(body))
+    return true;
   if (auto change = std::get_if<wire::revise>(&body))
     return change->what.kind == wire::revision_kind::recall;
   if (auto change = std::get_if<wire::change_room>(&body))
@@ -22,33 +25,33 @@ bool frees_space(const waiting_request& x, const wire::retention& keep) {
                       wire::delete_case>(body);
 }
 
-bool frees_space(const command& x) {
-  return is_any<close_for_good, erase_user, erase_unlisted, erase_file, repeat_erasure,
-                repeat_tenant_erasure, repeat_wipe>(*x.what);
+bool may_use_reserve(const command& x) {
+  return ends_access(*x.what)
+         || is_any<close_for_good, erase_user, erase_unlisted, erase_file, repeat_erasure,
+                   repeat_tenant_erasure, repeat_wipe>(*x.what);
 }
 
-bool frees_space(const job_news& x) {
-  using enum record::job_order::verb;
-  return x.what.what != announce && x.what.what != shut_out;
+bool may_use_reserve(const job_news& x) {
+  return x.what.what != record::job_order::verb::announce;
 }
 
-bool frees_space(const membership_change& x) {
+bool may_use_reserve(const membership_change& x) {
   return x.what.left != 0 || x.what.title == deleted_name;
 }
 
-bool frees_space(const contact_news& x) {
+bool may_use_reserve(const contact_news& x) {
   return x.what.state == wire::contact_state::none;
 }
 
-bool frees_space(const invitation_news& x) {
+bool may_use_reserve(const invitation_news& x) {
   return x.what.until == 0;
 }
 
-bool frees_space(const token_news& x) {
+bool may_use_reserve(const token_news& x) {
   return x.what.what != record::token_claim::verb::claim;
 }
 
-bool frees_space(const naming_change& x) {
+bool may_use_reserve(const naming_change& x) {
   return std::ranges::none_of(x.files, &record::named_file::named);
 }
 

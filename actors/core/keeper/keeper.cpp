@@ -81,7 +81,8 @@ void keeper::take(inbox_event& event) {
   if (std::holds_alternative<tick>(event))
     return;
   state_.use();
-  writer_io::reserve_scope reserve{io_, event.visit([](const auto& x) { return frees_space(x); })};
+  writer_io::reserve_scope reserve{io_,
+                                   event.visit([](const auto& x) { return may_use_reserve(x); })};
   if (auto asked = std::get_if<requests>(&event))
     take(*asked);
   else if (auto given = std::get_if<command>(&event))
@@ -94,7 +95,7 @@ void keeper::take(const requests& x) {
   state_.out->time(stage::wait, x.read_at, state_.now.steady);
   for (auto& item : x.items) {
     waiting_request waiting{x.from, item};
-    writer_io::reserve_scope reserve{io_, frees_space(waiting)};
+    writer_io::reserve_scope reserve{io_, may_use_reserve(waiting)};
     if (failed())
       io_.refuse(waiting, state_.failure);
     else if (auto wrong = authorize_forwarded(*x.from, item.body); wrong != ec::none)
@@ -107,6 +108,7 @@ void keeper::take(const requests& x) {
 void keeper::take(const command& x) {
   if (failed() || !(shard_ ? shard_->execute(x) : tenant_->execute(x)))
     state_.out->outcomes.push_back({x.ticket, failed() ? state_.failure : ec::unknown_user});
+  io_.expect_outcome(x.ticket);
 }
 
 void keeper::fail(ec code) {

@@ -42,7 +42,7 @@ struct question_in {
   }
 
   result operator()(const wire::set_profile& x) const {
-    return of_text("display_name", x.shown.display_name);
+    return x.display_name ? of_text("display_name", *x.display_name) : result{};
   }
 
   template <class T>

@@ -550,6 +550,7 @@ struct hashed {
   std::string hash;
   std::string subject{}; ///< Of a JSON Web Token that passes, as its issuer spells it.
   std::string reason{};  ///< Why one does not pass, for the client.
+  time_us expires = 0;   ///< Of one that passes.
 };
 
 using inbox_event =

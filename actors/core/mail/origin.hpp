@@ -82,6 +82,8 @@ struct origin {
   bool moderator = false;                      ///< Of the watchable rooms of the tenant.
   std::vector<conversation_id> viewed_rooms{}; ///< Those that a viewer token names.
   seq_t watching_since = 0; ///< The connection watches the request's room from this seq on.
+  parley::grant grant{};    ///< The login ends with it. That of an API key names its own issuer.
+  bool remote = false;      ///< It registers, and is no direct caller on loopback.
 
   bool lacks(user_right x) const noexcept {
     return ((denied | (confined ? denied_to_confined : 0)) & set_of(x)) != 0;
@@ -89,7 +91,7 @@ struct origin {
 
   /// Returns the words of the refusal for a user who lacks the right.
   std::string lack_of(user_right x) const {
-    auto is_cause = confined && (denied_to_confined & set_of(x)) != 0;
+    auto is_cause = confined && ((denied_to_confined | withheld_from_confined) & set_of(x)) != 0;
     return (is_cause ? "as a confined user " : "") + parley::lack_of(user_rights, x);
   }
 

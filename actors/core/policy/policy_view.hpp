@@ -14,6 +14,10 @@ inline complaint no_such_type(std::string_view name) {
   return {ec::malformed, "there is no room type '" + std::string{name} + "'"};
 }
 
+inline complaint tenant_was_deleted() {
+  return {ec::locked, "the tenant was deleted; only PUT /v1/tenants/TENANT creates it again"};
+}
+
 inline std::string over_quota(std::string_view quota, uint64_t limit) {
   return "the tenant has reached its quota '" + std::string{quota} + "' of "
          + std::to_string(limit);
@@ -60,7 +64,7 @@ public:
     return known_ ? known_->state : std::nullopt;
   }
 
-  /// Returns true if the tenant was deleted, and no backend or operator has created it again.
+  /// Returns true if the tenant was deleted, and nobody has created it again.
   bool is_deleted() const noexcept {
     return known_ && known_->has_tombstone && !known_->state;
   }

@@ -661,6 +661,9 @@ void room::decide(const waiting_request& x) {
   if (!state_.tenant.empty() || state_.type() != nullptr || !state_.app_policy.is_of_none())
     if (auto wrong = policies_.why_closed(*x.from); wrong != ec::none)
       return log_.refuse(x, wrong);
+  if (!state_.conversation && state_.tenant_policy.is_deleted()
+      && wire::is_any<wire::create_room, wire::import_batch>(x.what.body))
+    return log_.refuse(x, tenant_was_deleted());
   auto ask = [this, &x](auto& body) {
     return ask_all([&](auto&&... parts) { return (decided_by(parts, x, body) || ...); });
   };
@@ -670,7 +673,7 @@ void room::decide(const waiting_request& x) {
   auto could = policies_.before(x);
   auto uses_reserve =
     !std::holds_alternative<wire::send>(x.what.body)
-    && frees_space(x, state_.conversation ? state_.conversation->keep : wire::retention{});
+    && may_use_reserve(x, state_.conversation ? state_.conversation->keep : wire::retention{});
   if (uses_reserve)
     log_.use_reserve(true);
   if (!x.what.body.visit(ask))

@@ -20,7 +20,7 @@ bool names_type_or_role(const wire::client_body& x) {
   if (auto batch = std::get_if<wire::import_batch>(&x))
     return batch->head && !batch->head->type.empty();
   auto roster = std::get_if<wire::set_roster>(&x);
-  return roster != nullptr && !roster->type.empty();
+  return roster != nullptr && !roster->type.value_or("").empty();
 }
 
 } // namespace

@@ -58,6 +58,17 @@ bool room_state::sees(const origin& who, seq_t seq) const {
   return keeps(seq) && is_in_stay(view_of(who), seq);
 }
 
+bool room_state::sees_earlier_version(const origin& who, user_id author, seq_t written,
+                                      seq_t replaced) const {
+  if (is_read_by(who))
+    return true;
+  if (who.kind == caller_kind::viewer) // It has the id of the service that issued its token.
+    return false;
+  auto member = members.find(who.user);
+  return who.user == author || has_rank_for(who, permission::recall_others)
+         || (member != nullptr && (is_in_stay(*member, written) || is_in_stay(*member, replaced)));
+}
+
 bool room_state::may_refer_to(const origin& who, seq_t seq) const {
   return who.is_service() || is_moderated_by(who) ? keeps(seq) : sees(who, seq);
 }

@@ -176,12 +176,18 @@ struct room_state {
     return settings ? find_named(settings->rights.room_types, name) : nullptr;
   }
 
-  /// A type that was deleted may have hidden them.
+  /// A type that was deleted may have hidden them. An event is the same for all members, so one
+  /// role without `see_members` hides it.
   bool hides_member_events() const noexcept {
     if (type() != nullptr)
-      return type()->hide_member_events;
+      return type()->hide_member_events || hides_members();
     return settings && conversation && !conversation->type.empty();
   }
+
+  /// Returns true if the caller may read a text that was written at `written` and has been replaced
+  /// by the edit at `replaced`. That is for its author, for moderators, and for members of the
+  /// time.
+  bool sees_earlier_version(const origin& who, user_id author, seq_t written, seq_t replaced) const;
 
   /// Returns true if the room's type lists a role without `see_members`.
   bool hides_members() const noexcept {

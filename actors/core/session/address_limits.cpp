@@ -16,12 +16,6 @@ bool parse(const std::string& text, in6_addr& out) {
          || ::inet_pton(AF_INET6, ("::ffff:" + text).c_str(), &out) == 1;
 }
 
-bool is_loopback(std::string_view network) {
-  in6_addr parsed{};
-  return network == "::1/64"
-         || (network.starts_with("127.") && parse(std::string{network}, parsed));
-}
-
 bool is_over(const address_limits::place& x, address_limits::time now) {
   return x.connections == 0 && x.passwords.forgotten_at() <= now
          && x.registrations.forgotten_at() <= now && x.told.forgotten_at() <= now;
@@ -42,6 +36,12 @@ std::string network_of(std::string_view address) {
   return std::string{::inet_ntop(AF_INET6, &parsed, shown.data(), shown.size())} + "/64";
 }
 
+bool is_loopback_network(std::string_view network) {
+  in6_addr parsed{};
+  return network == "::1/64"
+         || (network.starts_with("127.") && parse(std::string{network}, parsed));
+}
+
 address_limits::entry* address_limits::come(std::string_view address, time now, bool is_proxy) {
   auto network = network_of(address);
   std::lock_guard guard{mutex_};
@@ -50,7 +50,7 @@ address_limits::entry* address_limits::come(std::string_view address, time now, 
   auto [at, added] = places_.try_emplace(std::move(network));
   auto& who = *at;
   if (added)
-    who.second.bounded = !is_proxy && (rules_.loopback || !is_loopback(who.first));
+    who.second.bounded = !is_proxy && (rules_.loopback || !is_loopback_network(who.first));
   if (who.second.bounded && who.second.connections >= rules_.connections)
     return nullptr;
   ++who.second.connections;

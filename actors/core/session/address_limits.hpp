@@ -66,4 +66,7 @@ private:
 /// What an address counts as. What is none counts for itself.
 std::string network_of(std::string_view address);
 
+/// Takes a result of network_of().
+bool is_loopback_network(std::string_view network);
+
 } // namespace parley::core

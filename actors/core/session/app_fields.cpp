@@ -152,7 +152,7 @@ struct has_channel_field {
   }
 
   bool operator()(const wire::set_push& x) const {
-    return x.thread_mentions;
+    return x.thread_mentions == true;
   }
 
   template <class T>
@@ -181,6 +181,25 @@ struct has_settings_field {
   }
 };
 
+struct needs_safe_defaults {
+  bool operator()(const wire::put_user& x) const {
+    return x.adopt;
+  }
+
+  bool operator()(const wire::put_settings&) const {
+    return true;
+  }
+
+  bool operator()(const wire::set_roster& x) const {
+    return x.add_only || !x.title;
+  }
+
+  template <class T>
+  bool operator()(const T&) const {
+    return false;
+  }
+};
+
 struct has_spans {
   bool operator()(const wire::revise& x) const {
     return x.what.content.has_mention_spans();
@@ -201,6 +220,8 @@ struct has_spans {
 } // namespace
 
 uint16_t format_of(const wire::client_body& x) {
+  if (x.visit(needs_safe_defaults{}))
+    return record::format_with_safe_defaults;
   if (x.visit(has_settings_field{}))
     return record::format_with_app_settings;
   if (x.visit(has_channel_field{}))

@@ -224,7 +224,10 @@ jwt_verdict check_jwt(std::string_view token, const jwt_rules& rules, const jwt_
         fault_of_audience(x->claims, rules), fault_of_party(x->claims, rules.parties)})
     if (found)
       return *found;
-  return {ec::none, text_of_member(x->claims, rules.claim)};
+  constexpr auto latest = 1e12; // Seconds. Their microseconds must not overflow.
+  auto seconds = std::min(x->claims.at("exp").get<double>(), latest);
+  return {.subject = text_of_member(x->claims, rules.claim),
+          .expires = static_cast<time_us>(seconds * 1e6)};
 }
 
 std::string unverified_claim(std::string_view token, const std::string& claim) {

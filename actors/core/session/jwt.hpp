@@ -27,6 +27,7 @@ struct jwt_verdict {
   std::string reason{};      ///< For the client: the fault, without the node's settings.
   std::string advice{};      ///< For the operator: the fault, with values and options.
   std::string missing_key{}; ///< The token's `kid`, if no key has it.
+  time_us expires = 0;       ///< Of a token that passes.
 };
 
 /// Checks that one of the keys has signed the token, that it is valid now and for this node, and

@@ -1,5 +1,6 @@
 #include "actors/core/session/load_shedding.hpp"
 
+#include "actors/core/access/ends_access.hpp"
 #include "actors/core/session/requests.hpp"
 #include "schema/limits/requests.hpp"
 
@@ -19,21 +20,9 @@ consteval auto table_of_requests() {
 constexpr auto is_never_shed = table_of_requests<
   // They reduce the node's work, or decide whether a user gets notifications.
   wire::ack, wire::settle, wire::confirm_notices, wire::set_presence,
-  // They end access.
-  wire::logout, wire::revoke, wire::change_password, wire::expel, wire::deactivate_user,
-  wire::schedule_tenant_deletion, wire::clear_live,
   // They have queues of their own, or wait on purpose.
   wire::login, wire::quiet_login, wire::ticket_login, wire::act_for, wire::prove,
   wire::register_account, wire::pull, wire::put_file, wire::get_file, wire::get_avatar>();
-
-bool locks_out(const wire::client_body& x) {
-  if (auto user = std::get_if<wire::put_user>(&x))
-    return user->changes.locked && user->locked;
-  if (auto tenant = std::get_if<wire::put_tenant>(&x))
-    return tenant->suspended || tenant->delete_after_days != 0;
-  auto verdict = std::get_if<wire::judge_case>(&x);
-  return verdict != nullptr && verdict->decision == wire::case_decision::locked;
-}
 
 /// The clock's microseconds serve as jitter.
 std::chrono::microseconds random_below(std::chrono::microseconds most,
@@ -44,7 +33,7 @@ std::chrono::microseconds random_below(std::chrono::microseconds most,
 } // namespace
 
 bool may_be_shed(const wire::client_body& x) {
-  return !is_never_shed[x.index()] && !locks_out(x);
+  return !is_never_shed[x.index()] && !ends_access(x);
 }
 
 std::optional<std::chrono::milliseconds> load_shedding::refusal(admission_control& node,

@@ -44,6 +44,10 @@ public:
     return node_.keep_addresses ? from_->first : std::string_view{};
   }
 
+  bool is_remote() const {
+    return node_.is_remote && node_.is_remote(from_->first);
+  }
+
   /// Another user asks from now on.
   void change_user() noexcept {
     rate_.reset();

@@ -111,14 +111,17 @@ complaint check_policy(const wire::set_roster& x) {
       return {ec::malformed, *name + " is listed twice"};
     if (member.role > wire::room_role::admin)
       return {ec::malformed, "'role' must be member or admin: a managed room has no owner"};
-    if (auto wrong = check_rights_name_if_any(member.app_role, "role"); wrong != ec::none)
+    if (auto wrong = check_rights_name_if_any(member.app_role.value_or(""), "role");
+        wrong != ec::none)
       return wrong;
   }
-  for (auto& wrong : {check_rights_name_if_any(x.type, "room type"), check_tags(x.tags),
-                      check_data(x.data, limits::data_bytes), check_directory(x.directory)})
+  for (auto& wrong : {check_rights_name_if_any(x.type.value_or(""), "room type"),
+                      x.tags ? check_tags(*x.tags) : ec::none,
+                      check_data(x.data.value_or(""), limits::data_bytes),
+                      check_directory(x.directory.value_or(""))})
     if (wrong != ec::none)
       return wrong;
-  return x.access <= wire::room_access::by_request ? ec::none : ec::malformed;
+  return x.access > wire::room_access::by_request ? ec::malformed : ec::none;
 }
 
 complaint check_policy(const wire::ask_words& x) {
@@ -133,12 +136,11 @@ complaint check_policy(const wire::put_words& x) {
   return check_policy(static_cast<const wire::ask_words&>(x));
 }
 
-complaint check_policy(const wire::app_settings& x) {
-  if (x.registration > wire::registration::closed || x.presence > wire::visibility::nobody)
+complaint check_policy(const wire::put_settings& x) {
+  if (x.registration > wire::registration::open || x.presence > wire::visibility::nobody)
     return ec::malformed;
-  if (auto wrong = check_directory(x.directory); wrong != ec::none)
-    return wrong;
-  return check_rights_name_if_any(x.room_type, "room type");
+  return first_of({check_directory(x.directory.value_or("")),
+                   check_rights_name_if_any(x.room_type.value_or(""), "room type")});
 }
 
 complaint check_policy(const wire::ask_app_words& x) {

@@ -25,7 +25,7 @@ complaint check_policy(const wire::rights_profile& x);
 complaint check_policy(const wire::set_roster& x);
 complaint check_policy(const wire::ask_words& x);
 complaint check_policy(const wire::put_words& x);
-complaint check_policy(const wire::app_settings& x);
+complaint check_policy(const wire::put_settings& x);
 complaint check_policy(const wire::ask_app_words& x);
 complaint check_policy(const wire::put_app_words& x);
 complaint check_policy(const wire::find_cases& x);

@@ -276,13 +276,15 @@ struct body_check {
   }
 
   complaint operator()(const wire::set_profile& x) const {
-    if (x.shown.display_name.size() > limits::display_name_bytes)
+    auto name = x.display_name.value_or("");
+    auto avatar = x.avatar.value_or("");
+    if (name.size() > limits::display_name_bytes)
       return over(limits::display_name_bytes, "bytes in a display name");
-    if (x.shown.avatar.size() > limits::avatar_bytes)
+    if (avatar.size() > limits::avatar_bytes)
       return over(limits::avatar_bytes, "bytes in the address of a picture");
-    if (!is_utf8(x.shown.display_name) || !is_utf8(x.shown.avatar))
+    if (!is_utf8(name) || !is_utf8(avatar))
       return ec::bad_text;
-    if (!x.shown.display_name.empty() && !is_readable(x.shown.display_name))
+    if (!name.empty() && !is_readable(name))
       return {ec::bad_text, "a display name must not be blank or contain text direction marks"};
     return ec::none;
   }
@@ -312,7 +314,8 @@ struct body_check {
   }
 
   complaint operator()(const wire::put_user& x) const {
-    return first_of({check_name_or_id(x.name, x.id), (*this)(wire::set_profile{x.shown}),
+    return first_of({check_name_or_id(x.name, x.id),
+                     (*this)(wire::set_profile{x.shown.display_name, x.shown.avatar}),
                      check_directory(x.directory), check_patch(x.data, limits::data_bytes),
                      check_rights_name_if_any(x.rights, "profile")});
   }
@@ -665,7 +668,8 @@ struct body_check {
 
   complaint operator()(const wire::set_roster& x) const {
     return first_of(
-      {(*this)(wire::change_room{x.room, wire::room_change::title, x.title}), check_policy(x)});
+      {x.title ? (*this)(wire::change_room{x.room, wire::room_change::title, *x.title}) : ec::none,
+       check_policy(x)});
   }
 
   complaint operator()(const wire::get_case& x) const {

@@ -73,7 +73,7 @@ struct request_route::by_contents {
   /// Shard 0 decides the cluster's settings.
   template <class T>
     requires is_among<T, wire::room_type, wire::delete_room_type, wire::rights_profile,
-                      wire::delete_profile, wire::ask_rights, wire::app_settings,
+                      wire::delete_profile, wire::ask_rights, wire::put_settings,
                       wire::ask_settings, wire::put_app_words, wire::ask_app_words>
   decider operator()(const T&) const {
     return nobody_in({0});

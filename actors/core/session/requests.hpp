@@ -83,6 +83,7 @@ inline constexpr auto features = std::to_array<feature_row>({
   {wire::feature_audit, record::format_with_audit},
   {wire::feature_channels, record::format_with_channels},
   {wire::feature_settings, record::format_with_app_settings},
+  {wire::feature_safe_defaults, record::format_with_safe_defaults},
 });
 
 /// What requests of the feature `safety` have in common.
@@ -322,7 +323,7 @@ inline constexpr std::array<request_row, std::variant_size_v<wire::client_body>>
   row_for<wire::browse_rooms>("browseRooms", by::inbox, of_channels(true)),
   row_for<wire::issue_viewer_token>("issueViewerToken", by::inbox, of_channels()),
   row_for<wire::clear_live>("clearLive", by::room, of_channels()),
-  row_for<wire::app_settings>("putSettings", by::contents, of_settings()),
+  row_for<wire::put_settings>("putSettings", by::contents, of_settings()),
   row_for<wire::ask_settings>("settings", by::contents, of_settings()),
   row_for<wire::put_app_words>("putAppWords", by::contents, of_settings()),
   row_for<wire::ask_app_words>("appWords", by::contents, of_settings(true)),

@@ -233,7 +233,8 @@ complaint session::check(const request& x) const {
       wrong != ec::none)
     return wrong;
   if (std::holds_alternative<wire::register_account>(x.body) && !node_.registrations)
-    return registration_is_closed();
+    return forbidden("registration is turned off, because this node has --confine or takes JWTs",
+                     "the app must create the account");
   if (x.number == 0 && !std::holds_alternative<wire::ack>(x.body))
     return {ec::malformed, "a request needs an id other than 0"};
   if (!wire::is_any<wire::register_account, wire::set_profile>(x.body))
@@ -259,7 +260,7 @@ complaint session::check_reserved(const wire::client_body& x) const {
     return reserved.has(name) || is_derived_name(name) ? ec::name_taken : ec::none;
   }
   auto profile = std::get_if<wire::set_profile>(&x);
-  if (profile != nullptr && reserved.sounds_official(profile->shown.display_name)
+  if (profile != nullptr && reserved.sounds_official(profile->display_name.value_or(""))
       && !who_->is_service() && !reserved.has(who_->name))
     return {ec::bad_text, "this display name resembles a reserved name; choose another"};
   return ec::none;
@@ -408,7 +409,8 @@ bool session::sheds(uint64_t number, admission_control::ticket x) {
 void session::post(const request_route::decider& to, request&& x) {
   auto add = [this, &x](auto& mails, auto id, const origin_ptr& from) {
     if (mails.empty() || mails.back().to != id
-        || !std::holds_alternative<requests>(mails.back().what))
+        || !std::holds_alternative<requests>(mails.back().what)
+        || std::get<requests>(mails.back().what).from != from)
       mails.push_back({id, requests{from, {}, heard_at_}});
     auto& items = std::get<requests>(mails.back().what).items;
     if (items.size() == 1)
@@ -417,8 +419,17 @@ void session::post(const request_route::decider& to, request&& x) {
   };
   if (auto room = std::get_if<conversation_id>(&to))
     add(to_rooms_, *room, watches_ ? watches_->origin_for(*room) : who_);
+  else if (std::holds_alternative<wire::register_account>(x.body))
+    add(to_inboxes_, std::get<user_id>(to), registrant());
   else
     add(to_inboxes_, std::get<user_id>(to), who_);
+}
+
+/// The inbox decides on a registration, because it has the current settings.
+origin_ptr session::registrant() const {
+  auto result = std::make_shared<origin>(*who_);
+  result->remote = attempts_.is_remote();
+  return result;
 }
 
 void session::send_out() {

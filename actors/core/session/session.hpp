@@ -113,6 +113,7 @@ private:
   void end_watches();
   bool sheds(uint64_t number, admission_control::ticket x);
   void post(const request_route::decider& to, request&& x);
+  origin_ptr registrant() const;
   void send_out();
 
   // An app's ids and keys (session_app_ids.cpp).
@@ -141,6 +142,7 @@ private:
   void change_rights(right_set denied);
   bool has_news_of_rights(time now);
   void have_login_checked();
+  bool has_grant_ended() const;
   void settle_quiet_login(parcel& x);
   bool is_dropped(const frame& live);
   void tell_dropped();

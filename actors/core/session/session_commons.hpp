@@ -66,6 +66,13 @@ struct session_commons {
   /// The same for the claim that names the tenant. Null: tokens name none.
   std::function<std::string(std::string_view)> tenant_of_jwt;
 
+  /// Returns true unless a client with this address is a direct caller on loopback, at a node that
+  /// is not set up for others. Null: there are no other clients.
+  std::function<bool(std::string_view)> is_remote;
+
+  /// As in the newest settings that this node knows.
+  std::atomic<std::shared_ptr<const issuer_ends>> issuers;
+
   /// The version of the room types and profiles of rights that this node knows.
   std::atomic<uint64_t> rights_version{0};
 

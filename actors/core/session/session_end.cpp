@@ -20,6 +20,8 @@ void session::step(tick) {
   auto timed = !host_.speaks_http();
   if (timed && now >= expires_at_)
     return say_goodbye(ec::token_expired, true);
+  if (timed && has_grant_ended()) // The next login learns why.
+    return say_goodbye(ec::retry, true);
   if (timed && now >= heard_at_ + limits::dead_after)
     return say_goodbye(reads_ ? ec::idle : ec::unresponsive, false);
   auto idle = timed && phase_ != phase::logged_in && credit_.empty();
@@ -44,6 +46,12 @@ void session::step(tick) {
     welcome(0);
   refuse(credit_.before(now - limits::answer_within)); // What a crashed actor took with it.
   send_out();
+}
+
+/// The service's inbox ends the connections of an API key itself.
+bool session::has_grant_ended() const {
+  return who_->grant != grant{} && !who_->is_service()
+         && has_ended(who_->grant, node_.issuers.load().get(), host_.wall_time());
 }
 
 /// No inbox knows of a login for requests only, so none would end it after a lock or a deletion.

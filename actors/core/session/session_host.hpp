@@ -22,6 +22,7 @@ public:
   virtual ~session_host() = default;
 
   virtual time now() const = 0;
+  virtual time_us wall_time() const = 0;
 
   // The connection.
   virtual void write(std::string_view bytes) = 0;

@@ -6,7 +6,7 @@
 namespace parley::core {
 
 /// Replaces the app's settings. Returns `unchanged`, or `no_request` if the room type is unknown.
-ec apply(const wire::app_settings& x, cluster_settings& to);
+ec apply(const wire::put_settings& x, cluster_settings& to);
 
 /// Returns the settings as backends see them. The result points into `x`.
 wire::app_settings shown(const app_settings& x);

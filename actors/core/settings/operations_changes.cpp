@@ -67,7 +67,16 @@ facts describe_schedule(const backup_plan& x) {
           {"rate", fact::bytes{x.rate}}};
 }
 
-ec set_schedule(const backup_plan& x, operations& to, facts& shown) {
+ec set_schedule(const change_operations& change, operations& to, facts& shown) {
+  auto x = change.plan;
+  auto keep_if_omitted = [&](uint16_t bit, auto field) {
+    if ((change.omitted & bit) != 0 && !to.schedule.target.empty())
+      x.*field = to.schedule.*field;
+  };
+  keep_if_omitted(change_operations::keep, &backup_plan::keep);
+  keep_if_omitted(change_operations::rate, &backup_plan::rate);
+  keep_if_omitted(change_operations::allow_missing_files, &backup_plan::allow_missing_files);
+  keep_if_omitted(change_operations::continuous, &backup_plan::continuous);
   if (!x.target.empty() && (x.every == 0 || x.every > limits::retention_seconds_max))
     return refuse_operation(ec::malformed, "a schedule needs the time between backups", shown);
   to.schedule = x;
@@ -112,7 +121,7 @@ ec apply(const change_operations& x, operations& to, time_us now, facts& shown) 
     case verb::note_use:
       return note_use_of(x.key, to, now);
     case verb::schedule:
-      return set_schedule(x.plan, to, shown);
+      return set_schedule(x, to, shown);
     case verb::note_backup:
       if (x.failure.empty())
         note_made(x.backup, x.plan.keep, to);

@@ -79,6 +79,7 @@ outcome settings_row::show(const show_push&) const {
 outcome settings_row::show(const show_setup&) const {
   auto shown = current_ ? *current_ : cluster_settings{};
   shown.operations = {};
+  shown.issuers = {};
   for (auto& hook : shown.webhooks) {
     hook.secret = hash_token(hook.secret);
     hook.old_secret.clear();

@@ -152,8 +152,7 @@ void http_call::log_in(std::function<void()> then) {
 
 /// Replaces an app's ids and keys in the arguments. The session answers these requests itself.
 void http_call::resolve_names(const std::function<void()>& then) {
-  auto most =
-    limits::app_names_per_request + (way().member == "set_roster" ? limits::roster_members : 0);
+  auto most = limits::app_names_per_request + (way().puts_room() ? limits::roster_members : 0);
   if (names_.size() > most)
     return refuse(ec::too_large,
                   "a request can have at most " + std::to_string(most) + " ids and keys");

@@ -183,6 +183,7 @@ public:
   }
   void refuse(ec code, std::string_view text = {});
   void refuse(const wire::error& why, const nlohmann::json& more = nullptr);
+  void refuse(unsigned status, const wire::error& why, const nlohmann::json& more);
 
   void add_field(std::string_view name, std::string value) {
     fields_.emplace_back(name, std::move(value));
@@ -191,7 +192,6 @@ public:
 private:
   std::string unsupported_body() const;
   void read_arguments();
-  void refuse(unsigned status, const wire::error& why, const nlohmann::json& more);
   void name_request(std::string_view secret);
   void resolve_names(const std::function<void()>& then);
   void act_as_asked(const std::function<void()>& then);

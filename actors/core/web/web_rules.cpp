@@ -14,7 +14,7 @@ bool is_loopback_name(std::string_view host) {
 }
 
 bool is_passed_on(const http_request& x) {
-  return x.field("x-forwarded-for") || x.field("forwarded");
+  return x.field("x-forwarded-for") || x.field("forwarded") || x.field("x-real-ip");
 }
 
 /// SCHEME://HOST without the port that the scheme has anyway.

@@ -103,6 +103,12 @@ void writer_io::commit_for(const waiting_request& x, effect what, std::function<
   concerned_.push_back({appends_, {x.from->session, x.what.number}});
 }
 
+void writer_io::expect_outcome(uint64_t ticket) {
+  if (last_awaited() == appends_ && durable_ < appends_
+      && !std::ranges::contains(state_.out->outcomes, ticket, &outcome::ticket))
+    concerned_.push_back({appends_, {}, ticket});
+}
+
 void writer_io::write_droppable(effect what) {
   commit(std::move(what), [] {}, {.droppable = true, .may_wait = true});
 }
@@ -188,7 +194,12 @@ void writer_io::append_in_parts(effect&& what, append_mode mode) {
   append(std::move(what), mode);
 }
 
+/// The journal refuses a writer's appends together, so those behind one that uses the reserve must
+/// not fail for lack of space.
 void writer_io::append(effect&& what, append_mode mode) {
+  if (what.frees && !what.empty()) [[unlikely]]
+    last_reserve_append_ = appends_ + 1;
+  what.frees = what.frees || durable_ < last_reserve_append_;
   auto& added = state_.out->appends.emplace_back(parley::append{
     shard_of(state_.id), state_.epoch, writer_, ++appends_, std::move(what), mode.droppable});
   added.may_wait = mode.may_wait;
@@ -238,9 +249,12 @@ void writer_io::take(const rows& x) {
 }
 
 void writer_io::refuse_all(ec code) {
-  for (auto& [append, to] : concerned_)
-    state_.out->answer(to.session, to.request,
-                       wire::encode_answer(to.request, wire::make_error(code)));
+  for (auto& [append, to, ticket] : concerned_)
+    if (ticket)
+      state_.out->outcomes.push_back({*ticket, code});
+    else
+      state_.out->answer(to.session, to.request,
+                         wire::encode_answer(to.request, wire::make_error(code)));
   in_flight_.clear();
   concerned_.clear();
   loads_.clear();

@@ -79,6 +79,9 @@ public:
   /// The same for work that no request waits for: it shares a sync with other appends.
   void commit_in_background(effect what, std::function<void()> then);
 
+  /// Call this behind a command: if its last append fails, the operator gets the cause.
+  void expect_outcome(uint64_t ticket);
+
   /// Writes in the background what a later life finds out again, if the disk takes nothing now.
   void write_droppable(effect what);
 
@@ -131,6 +134,10 @@ public:
     return loads_.size();
   }
 
+  bool uses_reserve() const noexcept {
+    return uses_reserve_;
+  }
+
   /// Returns the number of the last append that something waits for, or 0.
   uint64_t last_awaited() const noexcept {
     return in_flight_.empty() ? 0 : in_flight_.back().first;
@@ -161,6 +168,7 @@ private:
   struct concerned {
     uint64_t append = 0;
     asker who;
+    std::optional<uint64_t> ticket{}; ///< Of a command, in the place of `who`.
   };
 
   /// See `append` for the fields.
@@ -180,6 +188,7 @@ private:
   writer_id writer_;
   uint64_t appends_ = 0;
   uint64_t durable_ = 0; ///< The last append that the journal has confirmed.
+  uint64_t last_reserve_append_ = 0;
   bool uses_reserve_ = false;
   fifo<std::pair<uint64_t, std::function<void()>>> in_flight_;
   std::vector<row> events_; ///< For the next append.

@@ -127,7 +127,8 @@ FIELDS = {
         "rights deactivated moderator avatarTrusted",
         "role passwordHash devices created visibility lastSeen sessions keys closed write add "
         "mention noReceipts registered reachedOn reached tokenKey hasPush keysVersion listLog "
-        "renewedToken earlierTokens listIndex metered activeUntil erasure wiping"),
+        "renewedToken earlierTokens listIndex metered activeUntil erasure wiping "
+        "shortTokenGrants"),
     "Conversation": (
         "kind title open created access quiet dissolved announcement keep orphaned inviters slow "
         "newcomers managed sharedFrom key data tags directory sealable pins membersMentionAll "

@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(who_comes_with_a_json_web_token_is_in) {
 BOOST_AUTO_TEST_CASE(a_service_sees_when_somebody_was_online_and_how_they_want_to_be_shown) {
   node_process node;
   auto ada = import_person(node, "ada");
-  ada.ask<wire::done>(wire::set_profile{{"Ada L.", "pic"}});
+  ada.ask<wire::done>(wire::set_profile{"Ada L.", "pic"});
   node.kill();
   node.start();
   device clerk{node, "service", node.service_token()};
@@ -139,7 +139,7 @@ BOOST_AUTO_TEST_CASE(profiles_and_sessions_go_on_when_another_node_leads) {
   cluster_process nodes;
   auto ada = import_person(nodes[1], "ada");
   auto bob = import_person(nodes[2], "bob");
-  ada.ask<wire::done>(wire::set_profile{{"Ada L."}});
+  ada.ask<wire::done>(wire::set_profile{"Ada L."});
   auto start = ada.ask<wire::online_times>(wire::read_online_times{})->sessions.back().start;
   ada.reconnect(nodes[1]); // Now it is written when it began.
   nodes[3].kill();

@@ -233,7 +233,7 @@ private:
   void display_name(const command& x);
   void avatar(const command& x);
   void online(const command&);
-  void change_profile(std::function<void(wire::profile&)> change);
+  void change_profile(const wire::set_profile& change);
 
   // The list (conversation_commands.cpp).
   void settle(const command& x);

@@ -12,22 +12,16 @@ void commands::profile(const command& x) {
   });
 }
 
-/// What is not changed stays as it was.
-void commands::change_profile(std::function<void(wire::profile&)> change) {
-  ask<wire::user_profile>(wire::ask_profile{}, [this, change](const wire::user_profile& was) {
-    auto shown = was.shown;
-    change(shown);
-    ask<wire::done>(wire::set_profile{shown},
-                    [this](const wire::done&) { view_.say("  changed"); });
-  });
+void commands::change_profile(const wire::set_profile& change) {
+  ask<wire::done>(change, [this](const wire::done&) { view_.say("  changed"); });
 }
 
 void commands::display_name(const command& x) {
-  change_profile([words = x.line](wire::profile& shown) { shown.display_name = words; });
+  change_profile({.display_name = x.line});
 }
 
 void commands::avatar(const command& x) {
-  change_profile([words = x.line](wire::profile& shown) { shown.avatar = words; });
+  change_profile({.avatar = x.line});
 }
 
 void commands::online(const command&) {

@@ -38,21 +38,10 @@ status script::visibility() {
 }
 
 status script::profile() {
-  auto changes = how_.display_name || how_.avatar;
-  auto display_name = how_.display_name.value_or("");
-  auto avatar = how_.avatar.value_or("");
-  auto done =
-    ask<wire::user_profile>(wire::ask_profile{how_.to}, [&](const wire::user_profile& found) {
-      if (!how_.display_name)
-        display_name = found.shown.display_name;
-      if (!how_.avatar)
-        avatar = found.shown.avatar;
-      if (!changes)
-        print_value(found);
-    });
-  if (done.ok() && changes)
-    done = ask<wire::done>(wire::set_profile{{display_name, avatar}});
-  return done;
+  if (how_.display_name || how_.avatar)
+    return ask<wire::done>(wire::set_profile{how_.display_name, how_.avatar});
+  return ask<wire::user_profile>(wire::ask_profile{how_.to},
+                                 [&](const wire::user_profile& found) { print_value(found); });
 }
 
 status script::online() {

@@ -259,6 +259,16 @@ void add_backup_commands(CLI::App& to, options& out) {
                       "Also uploads all changes within seconds, for point-in-time recovery");
   scheduled->add_flag("--off", words->off, "Removes the schedule; existing backups are kept");
   add_plan_options(*scheduled, *words);
+  scheduled->footer(
+    "An existing schedule keeps the options that you omit. To turn a flag off, write "
+    "--continuous=false.");
+  for (auto [name, bit] : {std::pair{"--keep", change_operations::keep},
+                           {"--rate", change_operations::rate},
+                           {"--allow-missing-files", change_operations::allow_missing_files},
+                           {"--continuous", change_operations::continuous}}) {
+    words->omitted |= bit;
+    scheduled->get_option(name)->each([words, bit](const std::string&) { words->omitted &= ~bit; });
+  }
   add_target_options(*add("list", "Lists backups; without TARGET, those known to the cluster", list,
                           list_cluster_backups),
                      *words);

@@ -29,7 +29,8 @@ struct backup_words {
   bool revoke = false;
   bool accept = false;
   bool repeat_erasures = false;
-  uint64_t every = 0; ///< Seconds.
+  uint64_t every = 0;   ///< Seconds.
+  uint16_t omitted = 0; ///< As in change_operations.
   time_us before = 0;
   time_us moment = 0;
   std::string backup_key;

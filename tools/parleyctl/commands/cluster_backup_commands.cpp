@@ -183,12 +183,6 @@ void warn_of(const access_review& x) {
   std::ranges::for_each(x.gaps, warn);
 }
 
-uint64_t count_in(const facts& in, std::string_view name) {
-  auto found = find_fact(in, name);
-  auto number = found != nullptr ? std::get_if<int64_t>(&found->value) : nullptr;
-  return number != nullptr ? static_cast<uint64_t>(*number) : 0;
-}
-
 bool flag_in(const facts& in, std::string_view name) {
   auto found = find_fact(in, name);
   auto flag = found != nullptr ? std::get_if<bool>(&found->value) : nullptr;
@@ -196,16 +190,6 @@ bool flag_in(const facts& in, std::string_view name) {
 }
 
 /// A schedule replaces the whole of the one before.
-void warn_of_changes(const facts& before, const backup_words& words) {
-  if (flag_in(before, "continuous") && !words.continuous)
-    warn(std::string{"continuous backup has ended, so later changes are safe only with the next"}
-         + " backup; to resume it, set the schedule with --continuous");
-  if (auto keep = count_in(before, "keep");
-      keep != words.keep && flag_in(before, "scheduled") && !words.off)
-    warn("--keep was " + std::to_string(keep) + ", and is " + std::to_string(words.keep) + " now"
-         + (words.keep == 0 ? ": no backup is dropped, and erased data stays in the target" : ""));
-}
-
 bool has_cancelled(const admin::reply_body& x) {
   auto found = std::get_if<facts>(&x);
   return found != nullptr && flag_in(*found, "cancelled");
@@ -242,12 +226,10 @@ int schedule_cluster_backups(const options& how, const backup_words& words) {
   if (words.off != words.directory.empty() || words.off != (words.every == 0))
     return fail(bad_usage, "give a TARGET and --every, or only --off");
   change_operations change{.what = change_operations::verb::schedule,
-                           .plan = words.off ? backup_plan{} : plan_in(words)};
-  patient_connection node{how};
-  auto before = node.ask(admin::ask_backups{});
-  auto result = node.ask(admin::give_command{admin::every_shard{}, change});
-  warn_of_changes(before, words);
-  return show_facts(how, result);
+                           .plan = words.off ? backup_plan{} : plan_in(words),
+                           .omitted = words.omitted};
+  return show_facts(how,
+                    patient_connection{how}.ask(admin::give_command{admin::every_shard{}, change}));
 }
 
 int list_cluster_backups(const options& how, const backup_words& words) {

@@ -119,7 +119,9 @@ std::string warn_of_replacing_key(const options& how) {
   if (keys == nullptr || std::ranges::none_of(keys->facts, has_name))
     return {};
   return "This replaces the key " + name + " of " + addressee_in(how)
-         + ". Programs with the old one are refused from then on.";
+         + ". Programs with the old one are refused from then on"
+         + (std::get<add_key>(order.what).successor_of.empty() ? ", and its users' tokens end."
+                                                               : ".");
 }
 
 std::string warn_of_removing_node(const options& how) {
@@ -425,7 +427,8 @@ void commands::add_keys(CLI::App& app) {
                    .name = said_.other,
                    .allows = all,
                    .tenant = said_.tenant,
-                   .expires = said_.expires};
+                   .expires = said_.expires,
+                   .successor_of = said_.predecessor};
   });
   add_key_option(*ask_first(made, out_, warn_of_replacing_key));
   made
@@ -434,11 +437,18 @@ void commands::add_keys(CLI::App& app) {
     ->required()
     ->check(CLI::IsMember(std::vector<std::string>{scope::names.begin(), scope::names.end()}));
   add_tenant(*made, said_.tenant, "Binds the service and all of its keys to this tenant");
-  add_moment(*made, "--expires", said_.expires, true,
-             "When the key expires, such as 90d or 2027-06-30; by default never");
+  add_moment(
+    *made, "--expires", said_.expires, true,
+    "When the key expires, such as 90d, 2027-06-30 or never; a replaced key keeps its expiry");
+  made
+    ->add_option("--successor-of", said_.predecessor,
+                 "For a planned rotation: the tokens of this key stay valid as long as the new one")
+    ->type_name("KEY")
+    ->check(check_name);
   add(*keys, "list", "Lists all API keys with their last use and expiry",
       [this] { out_.job = list_keys; });
-  add_key_option(*add_to_user(*keys, "remove", "Revokes an API key",
+  add_key_option(*add_to_user(*keys, "remove",
+                              "Revokes an API key and the tokens that it has issued",
                               [this] { return remove_key{said_.other}; }));
 }
 

@@ -24,6 +24,7 @@ private:
     std::string kind;
     std::string actor;
     std::string tenant;
+    std::string predecessor;
     std::string sort = "rate";
     std::vector<std::string> scopes;
     std::filesystem::path password_file;

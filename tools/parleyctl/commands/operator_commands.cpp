@@ -33,8 +33,9 @@ struct operator_words {
 admin::request_body change_operator(change_operations::verb what, const operator_words& words) {
   auto& roles = operator_role_names;
   auto role = words.role.empty() ? 0 : std::ranges::find(roles, words.role) - roles.begin();
-  operator_key key{
-    .name = words.name, .role = static_cast<operator_role>(role), .expires = words.expires};
+  operator_key key{.name = words.name,
+                   .role = static_cast<operator_role>(role),
+                   .expires = words.expires == wire::for_ever ? 0 : words.expires};
   return admin::give_command{admin::every_shard{}, change_operations{what, key}};
 }
 

@@ -89,6 +89,24 @@ int show_own_and_others(const options& how, const admin::node_answers& all) {
   return print(json);
 }
 
+bool has_all_shards_down(const admin::reply_body& x) {
+  if (auto all = std::get_if<admin::node_answers>(&x))
+    return std::ranges::any_of(all->items, [all](const admin::node_answer& y) {
+      return (y.node == all->asked || all->items.size() == 1) && has_all_shards_down(body_of(y));
+    });
+  auto status = std::get_if<admin::node_status>(&x);
+  return status != nullptr && std::ranges::none_of(status->shards, [](const auto& shard) {
+           return shard.silent || shard.leader;
+         });
+}
+
+int show_reply(const options& how, const admin::reply_body& x) {
+  auto all = std::get_if<admin::node_answers>(&x);
+  if (all == nullptr)
+    return show_one(how, x);
+  return how.at ? show_each(how, *all) : show_own_and_others(how, *all);
+}
+
 } // namespace
 
 int ask_and_show(const options& how) {
@@ -99,10 +117,9 @@ int ask_and_show(const options& how) {
   auto answer = how.for_all_nodes ? node.ask_all(how.question) : node.ask(how.question);
   if (answer.status != done)
     return fail(answer.status, answer.text);
-  auto all = std::get_if<admin::node_answers>(&answer.body);
-  if (all == nullptr)
-    return show_one(how, std::move(answer.body));
-  return how.at ? show_each(how, *all) : show_own_and_others(how, *all);
+  auto result = show_reply(how, answer.body);
+  return result == done && has_all_shards_down(answer.body) ? fail(failed, "no shard has a leader")
+                                                            : result;
 }
 
 } // namespace parley::ctl

@@ -43,6 +43,7 @@ add_key read_key(table& in, bool stand_ins) {
     x.allows |= static_cast<scopes>(1 << (at - scope::names.begin()));
   }
   x.tenant = in.text("tenant");
+  x.successor_of = in.text("successor_of");
   if (auto expires = in.text("expires"); in.has("expires"))
     in.refuse_if(wire::read_moment(expires, x.expires), "expires");
   if (auto found = in.outside("secret", stand_ins)) {
@@ -92,6 +93,8 @@ void plan_key(const table& in, add_key x, known_service& service, plan& out) {
     in.refuse("all keys of a service must have the tenant of its first key, or none; name another "
               "service for this key",
               "tenant");
+  if (service.keys.contains(x.name) || !service.keys.contains(x.successor_of))
+    x.successor_of.clear(); // It applies once, so that a later new secret ends the tokens.
   auto [at, is_new] = service.keys.try_emplace(x.name);
   auto& now = at->second;
   if (service.keys.size() > limits::keys_per_service)
@@ -114,6 +117,8 @@ void plan_key(const table& in, add_key x, known_service& service, plan& out) {
     in.refuse("the expiry of a key must be in the future", "expires");
   if (x.expires != 0)
     require_key_expiry(out.how);
+  else if (now.expires != 0)
+    x.expires = wire::for_ever;
   made.run = [&out, x, name = made.name] {
     auto key = text_in(out.node.ask(admin::give_command{x.user, x}), "key");
     if (!key.empty() && (x.token.empty() || out.given.stand_ins))

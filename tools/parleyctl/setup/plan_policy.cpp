@@ -130,12 +130,12 @@ void plan_tenant(table& in, const tenant_states& known, plan& out) {
   refuse_if_deleting(in, in.name(), known);
   auto suspended = in.flag("suspended");
   auto now = known.find(in.name());
-  auto put = [&out, request = wire::put_tenant{in.name(), suspended.value_or(false)}] {
+  auto put = [&out, request = wire::put_tenant{in.name(), suspended}] {
     ask_as_backend<wire::tenant>(out, request);
   };
   if (now == known.end())
     out.steps.push_back({"add", "tenant", std::string{in.name()}, {}, put});
-  else if (now->second.delete_at != 0) // A PUT would cancel the deletion.
+  else if (now->second.delete_at != 0)
     warn("the tenant '" + now->first + "' is scheduled for deletion at "
          + in_utc(now->second.delete_at)
          + "; remove it from the file, or a later apply creates it again");
@@ -258,20 +258,20 @@ std::vector<std::string> changed_fields(const app_settings& x, const app_setting
 
 void plan_settings(table in, plan& out) {
   auto before = out.settings.app;
-  auto is_closed = in.choice("registration", "closed", "open")
-                     .value_or(before.registration == wire::registration::closed);
-  wire::app_settings x{.registration =
-                         is_closed ? wire::registration::closed : wire::registration::open,
-                       .directory = in.text("directory"),
+  wire::put_settings x{.directory = in.text("directory"),
                        .room_type = in.text("room_type"),
+                       .presence = wire::visibility::contacts,
                        .search = in.flag("search").value_or(false)};
-  if (auto word = in.text("presence"); in.has("presence") && !wire::read_word(word, x.presence))
+  if (auto word = in.text("registration");
+      in.has("registration") && !wire::read_word(word, x.registration.emplace()))
+    in.refuse("'registration' must be local, closed or open", "registration");
+  if (auto word = in.text("presence"); in.has("presence") && !wire::read_word(word, *x.presence))
     in.refuse("'presence' must be contacts, everyone or nobody", "presence");
   refuse_complaint(in, core::check_policy(x));
   auto code = core::apply(x, out.settings);
   if (code == ec::no_request)
-    in.refuse("there is no room type '" + std::string{x.room_type} + "'; declare it as [room_types."
-                + std::string{x.room_type} + "]",
+    in.refuse("there is no room type '" + std::string{*x.room_type}
+                + "'; declare it as [room_types." + std::string{*x.room_type} + "]",
               "room_type");
   if (code != ec::unchanged)
     out.steps.push_back({"change", "settings", "of the app",

@@ -4,6 +4,7 @@
 #include "actors/core/base/farewell.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/inbox/erasing/erasing.hpp"
+#include "actors/core/inbox/logins/key_issuers.hpp"
 #include "actors/core/inbox/people/profile_pushes.hpp"
 #include "actors/core/inbox/people/user_vault.hpp"
 #include "actors/core/jobs/orders.hpp"
@@ -108,13 +109,13 @@ void account_closing::close(const std::function<void(effect)>& write) {
   account.closed = state_.now.wall;
   account.password_hash.clear();
   account.subject.clear();
-  account.keys.clear();
+  effect change;
+  auto end_tokens = follow_keys(state_, std::exchange(account.keys, {}), change);
   account.profile = {};
   account.directory = account.data = {};
   account.visibility = wire::visibility::nobody;
   record::outbox reminder;
   reminder.closing = state_.id;
-  effect change;
   state_.listed.follow(state_.id, account, state_.format, change);
   change.erase(keys::user_keys(state_.id));
   empty_vault(state_, change);
@@ -124,7 +125,10 @@ void account_closing::close(const std::function<void(effect)>& write) {
   change.append(devices_.forget_all());
   io_.tell_webhooks(event_type::user_deleted, std::move(about));
   write(std::move(change));
-  io_.commit({}, tell);
+  io_.commit({}, [tell, end_tokens] {
+    tell();
+    end_tokens();
+  });
 }
 
 void account_closing::on(const closing_due& x) {

@@ -50,7 +50,8 @@ credential key_credential(user_id service, const record::api_key& key) {
           .device = device_of(service, key.name),
           .fingerprint = token_name(key.token_hash),
           .key = key.name,
-          .scopes = key.scopes};
+          .scopes = key.scopes,
+          .grant = {key.issuer}};
 }
 
 credential viewer_credential(user_id service, const record::api_key& issuer,
@@ -60,6 +61,7 @@ credential viewer_credential(user_id service, const record::api_key& issuer,
   auto result = key_credential(service, issuer);
   result.what = credential::type::viewer_token;
   result.scopes = scope::none;
+  result.grant = {};
   result.viewed_rooms = std::move(rooms);
   return result;
 }
@@ -74,6 +76,7 @@ credential current_credential(inbox_state& state, const origin& who) {
     result.what = credential::type::file_ticket;
   result.file = who.file;
   result.lasts = who.lasts;
+  result.grant = who.grant;
   return result;
 }
 

@@ -140,6 +140,9 @@ time_us known_devices::expiry_of(const record::device& x) const {
     return std::min(x.last_used + away.count(), x.created + most.count());
   }
   auto life = rules_.token_life.count();
+  if (constexpr std::chrono::microseconds most = limits::issued_token_unused_for;
+      x.grant.issuer != 0)
+    life = life == 0 ? most.count() : std::min(life, most.count());
   auto lasts = life == 0 || x.last_used == 0 || state_.account->role == record::role::service;
   return lasts ? 0 : x.last_used + life;
 }

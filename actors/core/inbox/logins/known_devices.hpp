@@ -40,6 +40,10 @@ public:
   /// of its token, so only a device that is expected under the present key is added.
   complaint add_expected(const origin& from);
 
+  /// Gives the device the grant of the short token with which `from` has come. Returns true if that
+  /// is worth a write.
+  bool note_short_token(record::device& known, const origin& from) const;
+
   /// Their tokens, and all short ones, are worth nothing once this is durable.
   effect forget(const std::vector<device_id>& which);
   effect forget_all();

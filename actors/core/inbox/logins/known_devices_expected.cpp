@@ -19,6 +19,15 @@ void known_devices::expect(device_id id) {
   expected_.push_back(id);
 }
 
+bool known_devices::note_short_token(record::device& known, const origin& from) const {
+  constexpr std::chrono::microseconds precision = std::chrono::days{1};
+  auto before = known.grant;
+  auto is_same_issuer = before.issuer == from.grant.issuer;
+  auto ends = state_.now.trusted() + from.lasts.count();
+  known.grant = {from.grant.issuer, is_same_issuer ? std::max(before.ends, ends) : ends};
+  return !is_same_issuer || known.grant.ends - before.ends > precision.count();
+}
+
 complaint known_devices::add_expected(const origin& from) {
   auto now = state_.now.trusted();
   auto is_expected =
@@ -36,8 +45,10 @@ complaint known_devices::add_expected(const origin& from) {
   if (!is_expected)
     return {ec::retry, "the node must check the short token again; send it with a new login"};
   std::string unused_token;
-  if (add({}, false, unused_token, from.device) == nullptr)
+  auto added = add({}, false, unused_token, from.device);
+  if (added == nullptr)
     return ec::too_many_devices;
+  note_short_token(*added, from);
   io_.commit(state_.account_row(), [this, id = from.device] {
     if (auto known = state_.known_device(id))
       announce(*known);

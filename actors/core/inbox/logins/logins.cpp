@@ -18,6 +18,12 @@ namespace {
 
 constexpr rate guess_rate{limits::account_guess_every, limits::account_guesses};
 
+constexpr std::string_view key_has_ended =
+  "the token has ended with the API key that issued it; ask your backend for a new one";
+constexpr std::string_view login_has_ended = "the login has expired; log in with a new JWT";
+constexpr std::string_view other_device_logged_out =
+  "the short token has ended because another device was logged out; ask your backend for a new one";
+
 /// Nobody if it makes a new device.
 device_id named_by(user_id user, const wire::login& x) {
   return x.device.empty() ? device_id{} : device_of(user, x.device);
@@ -25,6 +31,16 @@ device_id named_by(user_id user, const wire::login& x) {
 
 bool is_quiet(const waiting_request& x) {
   return std::holds_alternative<wire::quiet_login>(x.what.body);
+}
+
+complaint why_no_registration(wire::registration setting, const origin& from) {
+  if (setting == wire::registration::open || (setting == wire::registration::local && !from.remote))
+    return ec::none;
+  return forbidden(setting == wire::registration::closed
+                     ? "registration is closed"
+                     : "registration is open only to direct callers on loopback, at a node without "
+                       "options for a proxy, an origin or TLS",
+                   "the app must create the account, or set its setting 'registration' to 'open'");
 }
 
 } // namespace
@@ -37,8 +53,9 @@ logins::logins(inbox_state& state, inbox_io& io, known_devices& devices, quiet_l
 }
 
 void logins::decide(const waiting_request& x, const wire::register_account& body) {
-  if (app_of(state_.settings).registration == wire::registration::closed)
-    return io_.refuse(x, registration_is_closed());
+  if (auto wrong = why_no_registration(app_of(state_.settings).registration, *x.from);
+      wrong != ec::none)
+    return io_.refuse(x, wrong);
   if (state_.account)
     return io_.refuse(x, ec::name_taken);
   if (registering_)
@@ -135,21 +152,22 @@ void logins::login_with_token(const waiting_request& x, const wire::login& body)
           x, {ec::token_expired, "this device was away for too long; log in with the password"});
       if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
         return io_.refuse(x, wrong);
+      if (state_.has_ended(known.grant))
+        return refuse_ended_token(x, known.grant.issuer != 0 ? key_has_ended : login_has_ended);
       return come_back(x, known, wanted);
     }
   if (auto claim =
         read_short_token(*state_.signing, *state_.account, body.token, state_.now.trusted()))
     return login_with_short_token(x, *claim);
   if (was_ended_by_other_device(*state_.signing, *state_.account, body.token, state_.now.trusted()))
-    return refuse_ended_token(x);
+    return refuse_ended_token(x, other_device_logged_out);
   if (!is_quiet(x) || !(quiet_.let_in_by_key(x, body.token) || quiet_.let_in_viewer(x, body.token)))
     io_.refuse(x, ec::wrong_credentials);
 }
 
-void logins::refuse_ended_token(const waiting_request& x) {
-  auto refusal = wire::make_error(ec::wrong_credentials,
-                                  "the short token has ended because another device was logged "
-                                  "out; ask your backend for a new one");
+/// The SDKs of release 0.6.0 keep their cache and outbox only after this refusal.
+void logins::refuse_ended_token(const waiting_request& x, std::string_view why) {
+  auto refusal = wire::make_error(ec::wrong_credentials, why);
   refusal.still_logged_in = true;
   state_.out->count(refusal.code, state_.tenant(), state_.now);
   io_.answer_from_memory(x, refusal);
@@ -164,6 +182,9 @@ void logins::login_with_short_token(const waiting_request& x, const short_token_
       x, {ec::token_expired, "the short token has expired; ask your backend for a new one"});
   if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
     return io_.refuse(x, wrong);
+  from.grant = {claim.issuer};
+  if (state_.has_ended(from.grant))
+    return refuse_ended_token(x, key_has_ended);
   waiting_request brief{std::make_shared<const origin>(std::move(from)), x.what};
   if (is_quiet(x))
     return quiet_.let_in_briefly(brief, claim.device);
@@ -180,7 +201,9 @@ void logins::come_back(const waiting_request& x, record::device& known,
   auto moved = std::exchange(known.address, x.from->address) != x.from->address;
   auto by_own_token = x.from->lasts.count() == 0;
   auto has_new_token = !is_quiet(x) && !std::exchange(known.ended_token_key, {}).empty();
-  if (known_devices::describe(known, body, by_own_token && !is_quiet(x)) || moved || has_new_token)
+  auto has_new_grant = !by_own_token && devices_.note_short_token(known, *x.from);
+  if (known_devices::describe(known, body, by_own_token && !is_quiet(x)) || moved || has_new_token
+      || has_new_grant)
     io_.commit(state_.account_row(), [] {});
   let_in(x, known, token_hash, {});
 }
@@ -189,6 +212,7 @@ void logins::let_in(const waiting_request& x, record::device& known, std::string
                     std::string token) {
   auto proof = device_credential(*state_.account, known, token_hash);
   proof.lasts = x.from->lasts;
+  proof.grant = proof.lasts.count() != 0 ? x.from->grant : known.grant;
   if (is_quiet(x))
     return quiet_.let_in(x, known, proof, std::move(token));
   auto admitted = state_.admit(proof, *x.from);
@@ -215,25 +239,25 @@ void logins::login_with_jwt(const waiting_request& x, const wire::login& body) {
     if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
       return io_.refuse(x, wrong);
     if (!state_.account) {
-      if (state_.tenant_policy.is_deleted())
-        return io_.refuse(
-          x, {ec::locked,
-              "the tenant was deleted; only a backend or an operator can create it again"});
       if (auto wrong = why_no_new_user(state_); wrong != ec::none)
         return io_.refuse(x, wrong);
       create_app_user(state_, io_, name, x.from->tenant);
       io_.tell_webhooks(event_type::user_registered, {{"by", "jwt"}});
     }
+    if (state_.account->is_self_registered())
+      return io_.refuse(x, is_not_of_app());
     if (state_.account->subject.empty())
       state_.account->subject = done.subject;
     if (state_.account->subject != done.subject) // To the issuer, Ada is not ada.
       return io_.refuse(x, ec::wrong_credentials);
-    login_with_new_device(x, *wire::login_in(x.what.body));
+    constexpr std::chrono::microseconds at_least = limits::jwt_login_for;
+    login_with_new_device(x, *wire::login_in(x.what.body), {},
+                          std::max(done.expires, state_.now.trusted() + at_least.count()));
   });
 }
 
 void logins::login_with_new_device(const waiting_request& x, const wire::login& body,
-                                   device_id given) {
+                                   device_id given, time_us ends) {
   if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
     return io_.refuse(x, wrong);
   auto quiet = is_quiet(x);
@@ -245,8 +269,11 @@ void logins::login_with_new_device(const waiting_request& x, const wire::login& 
   auto added = devices_.add(body, quiet, token, given);
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
-  if (given)
+  added->grant = {.ends = ends};
+  if (given) {
     token.clear();
+    devices_.note_short_token(*added, *x.from);
+  }
   added->address = x.from->address;
   auto change = given ? state_.account_row() : io_.audited(x, state_.account_row());
   io_.commit_for(x, std::move(change), [this, x, quiet, id = added->id, token, fresh] {
@@ -307,10 +334,10 @@ void logins::replace_password(const waiting_request& x, const std::string& hash)
 
 void logins::decide(const waiting_request& x, const wire::import_account& body) {
   if (registering_
-      || (state_.account
-          && (!state_.is_open() || !state_.account->password_hash.empty()
-              || state_.account->role != record::role::person)))
+      || (state_.account && (!state_.is_open() || state_.account->role != record::role::person)))
     return io_.refuse(x, ec::name_taken);
+  if (state_.account && state_.account->is_self_registered())
+    return io_.refuse(x, is_not_of_app());
   if (state_.is_deactivated())
     return io_.refuse(x, state_.why_shut_out(*x.from));
   if (auto wrong = create_for_service(state_, io_, *x.from, body.name, body.id); wrong != ec::none)
@@ -321,6 +348,7 @@ void logins::decide(const waiting_request& x, const wire::import_account& body) 
   auto added = devices_.add(device, false, token);
   if (added == nullptr)
     return io_.refuse(x, ec::too_many_devices);
+  added->grant = {x.from->grant.issuer};
   io_.commit_for(x, io_.audited(x, state_.account_row()), [this, x, token, id = added->id] {
     if (auto known = state_.known_device(id))
       devices_.announce(*known);

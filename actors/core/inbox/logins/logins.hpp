@@ -38,16 +38,17 @@ public:
 
 private:
   void login_with_token(const waiting_request& x, const wire::login& body);
-  void refuse_ended_token(const waiting_request& x);
+  void refuse_ended_token(const waiting_request& x, std::string_view why);
   void login_with_short_token(const waiting_request& x, const short_token_claim& claim);
   void login_with_jwt(const waiting_request& x, const wire::login& body);
   void come_back(const waiting_request& x, record::device& known, std::string_view token_hash);
   void let_in(const waiting_request& x, record::device& known, std::string_view token_hash,
               std::string token);
 
-  /// `given` is the device that a short token names. It gets no token of its own.
+  /// `given` is the device that a short token names. It gets no token of its own. The token of any
+  /// other device works until `ends`, unless that is 0.
   void login_with_new_device(const waiting_request& x, const wire::login& body,
-                             device_id given = {});
+                             device_id given = {}, time_us ends = 0);
 
   /// `then` if it is the user's; each that is not counts against limits::account_guesses.
   void check_password(const waiting_request& x, std::string_view password,

@@ -1,6 +1,7 @@
 #include "actors/core/inbox/logins/quiet_logins.hpp"
 
 #include "actors/core/inbox/logins/credentials.hpp"
+#include "actors/core/inbox/logins/key_issuers.hpp"
 #include "actors/core/inbox/logins/service_tokens.hpp"
 #include "actors/core/inbox/logins/short_tokens.hpp"
 #include "actors/core/inbox/logins/viewer_tokens.hpp"
@@ -61,13 +62,17 @@ void quiet_logins::let_in(const waiting_request& x, record::device& known, const
 
 void quiet_logins::let_in_briefly(const waiting_request& x, device_id device) {
   devices_.expect(device);
+  if (auto known = state_.known_device(device); known && devices_.note_short_token(*known, *x.from))
+    io_.write_droppable(state_.account_row());
   auto proof = short_token_credential(*state_.account, device);
   proof.lasts = x.from->lasts;
-  answer(x, proof, {}, state_.signing->bind(short_ticket_key(*state_.account, device)));
+  proof.grant = x.from->grant;
+  answer(x, proof, {},
+         state_.signing->bind(short_ticket_key(*state_.account, device, proof.grant.issuer)));
 }
 
 /// Null if no key has this token.
-const record::api_key* quiet_logins::use_key(std::string_view token) {
+record::api_key* quiet_logins::use_key(std::string_view token) {
   auto wanted = hash_token(token);
   auto& keys = state_.account->keys;
   auto known = std::find_if(keys.begin(), keys.end(), [&wanted](const record::api_key& key) {
@@ -80,10 +85,25 @@ const record::api_key* quiet_logins::use_key(std::string_view token) {
   return &*known;
 }
 
+/// A backend must be able to log in on a full disk, because it shuts users out.
+void quiet_logins::ensure_issuer(record::api_key& key) {
+  if (key.issuer != 0 || !can_issue_tokens(key))
+    return;
+  auto before = state_.account->keys;
+  if (!assign_issuer(state_, key))
+    return;
+  effect change;
+  auto tell = follow_keys(state_, before, change);
+  change.append(state_.account_row());
+  change.frees = true;
+  io_.commit(std::move(change), std::move(tell));
+}
+
 bool quiet_logins::let_in_by_key(const waiting_request& x, std::string_view token) {
   auto known = use_key(token);
   if (known == nullptr)
     return false;
+  ensure_issuer(*known);
   auto now = state_.now.trusted();
   auto proof = key_credential(state_.id, *known);
   if (known->expires != 0)
@@ -151,8 +171,10 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
     known != nullptr ? token_hashes_of(*state_.account, *known) : std::vector<std::string>{};
   auto hash = std::ranges::find_if(hashes, is_of_token);
   auto is_of_device = hash != hashes.end();
-  if (!is_of_device
-      && !(state_.account && holds_for(short_ticket_key(*state_.account, body.device))))
+  auto granted = is_of_device     ? std::optional{known->grant}
+                 : state_.account ? find_ticket_grant(*state_.account, body.device, holds_for)
+                                  : std::nullopt;
+  if (!granted || state_.has_ended(*granted))
     return io_.refuse(x, ec::wrong_credentials);
   constexpr time_us second = 1'000'000;
   if ((is_of_device && devices_.has_expired(*known)) || state_.now.trusted() / second >= body.until)
@@ -161,6 +183,7 @@ void quiet_logins::decide(const waiting_request& x, const wire::ticket_login& bo
                             : short_token_credential(*state_.account, body.device);
   proof.what = credential::type::file_ticket;
   proof.file = body.file;
+  proof.grant = *granted;
   auto until = std::min<time_us>(body.until, UINT32_MAX); // The product must not overflow.
   proof.lasts = std::chrono::microseconds{until * second - state_.now.trusted()};
   answer(x, proof, {}, {});
@@ -215,7 +238,7 @@ void quiet_logins::execute(const command& order, const add_key& x) {
   auto refuse = [&](ec code) { state_.out->outcomes.push_back({ticket, code}); };
   if (state_.failed())
     return refuse(state_.failure);
-  if (!state_.account && (x.user.empty() || x.keeps_token))
+  if (!state_.account && (x.user.empty() || x.keeps_token || !x.successor_of.empty()))
     return refuse(ec::unknown_user);
   if (!x.token.empty() && x.token.size() != limits::token_bytes)
     return refuse(ec::malformed);
@@ -239,35 +262,57 @@ void quiet_logins::execute(const command& order, const add_key& x) {
     return refuse(ec::name_taken);
   if (account.tenant != x.tenant)
     return refuse(ec::conflict);
-  if (x.keeps_token) {
-    auto known = find_named(account.keys, x.name);
-    if (known == nullptr)
-      return refuse(ec::no_request);
-    known->scopes = x.allows;
-    known->expires = x.expires;
-    return io_.commit(io_.audited(order, state_.account_row()),
-                      [this, ticket] { state_.out->outcomes.push_back({ticket, ec::none}); });
-  }
-  std::erase_if(account.keys, [&x](const record::api_key& key) { return key.name == x.name; });
-  if (account.keys.size() >= limits::keys_per_service)
+  auto known = find_named(account.keys, x.name);
+  auto predecessor = find_named(account.keys, x.successor_of);
+  if ((x.keeps_token && known == nullptr) || (!x.successor_of.empty() && predecessor == nullptr))
+    return refuse(ec::no_request);
+  if (known == nullptr && account.keys.size() >= limits::keys_per_service)
     return refuse(ec::too_many_devices);
+  auto now = state_.now.trusted();
   auto token = x.token.empty() ? make_token() : x.token;
-  account.keys.push_back({x.name, hash_token(token), x.allows, state_.now.trusted(), 0, x.expires});
-  io_.commit(io_.audited(order, state_.account_row()), [this, ticket, token, name = account.name] {
-    state_.out->outcomes.push_back(
-      {ticket, ec::none, {{"key", std::string{api_key_mark} + name + "~" + to_hex(token)}}});
-  });
+  auto next = x.keeps_token ? *known : record::api_key{x.name, hash_token(token), {}, now};
+  next.scopes = x.allows;
+  next.expires = x.expires == wire::for_ever          ? 0
+                 : x.expires == 0 && known != nullptr ? known->expires
+                                                      : x.expires;
+  if (x.expires == 0 && !x.keeps_token && next.has_expired(now))
+    return refuse(ec::token_expired);
+  if (predecessor != nullptr && !can_issue_tokens(next))
+    return refuse(ec::forbidden);
+  auto keys_before = account.keys;
+  if (predecessor != nullptr) {
+    assign_issuer(state_, *predecessor);
+    next.issuer = predecessor->issuer;
+  }
+  facts shown;
+  if (x.keeps_token) {
+    *known = std::move(next);
+  } else {
+    std::erase_if(account.keys, [&x](const record::api_key& key) { return key.name == x.name; });
+    account.keys.push_back(std::move(next));
+    shown.emplace_back("key", std::string{api_key_mark} + account.name + "~" + to_hex(token));
+  }
+  commit_keys(order, keys_before, std::move(shown));
 }
 
 void quiet_logins::execute(const command& order, const remove_key& x) {
-  auto ticket = order.ticket;
-  auto gone = std::erase_if(state_.account->keys,
-                            [&x](const record::api_key& key) { return key.name == x.name; });
-  if (gone == 0)
-    return state_.out->outcomes.push_back({ticket, ec::no_request});
-  io_.commit(io_.audited(order, state_.account_row()), [this, ticket] {
-    state_.out->outcomes.push_back({ticket, ec::none, state_.with_tenant({})});
-  });
+  auto before = state_.account->keys;
+  auto is_named = [&x](const record::api_key& key) { return key.name == x.name; };
+  if (std::erase_if(state_.account->keys, is_named) == 0)
+    return state_.out->outcomes.push_back({order.ticket, ec::no_request});
+  commit_keys(order, before, state_.with_tenant({}));
+}
+
+void quiet_logins::commit_keys(const command& order, const std::vector<record::api_key>& before,
+                               facts shown) {
+  effect change;
+  auto tell = follow_keys(state_, before, change);
+  change.append(state_.account_row());
+  io_.commit(io_.audited(order, std::move(change)),
+             [this, tell, result = outcome{order.ticket, ec::none, std::move(shown)}] {
+               tell();
+               state_.out->outcomes.push_back(result);
+             });
 }
 
 void quiet_logins::execute(uint64_t ticket, const check_key& x) {

@@ -44,7 +44,9 @@ public:
 
 private:
   ec why_outdated(const origin& who, const origin& now) const;
-  const record::api_key* use_key(std::string_view token);
+  record::api_key* use_key(std::string_view token);
+  void ensure_issuer(record::api_key& key);
+  void commit_keys(const command& order, const std::vector<record::api_key>& before, facts shown);
   void answer(const waiting_request& x, const credential& proof, std::string token,
               std::string ticket_key);
   void note_use(time_us& last_used);

@@ -31,8 +31,8 @@ complaint why_no_person(const inbox_state& state) {
 
 /// The fields of a `put_user` whose change is audited. Many backends repeat one at each login.
 auto access_of(const record::account& x) {
-  return std::tuple{x.locked_by_app, x.locked_until, x.confined,
-                    x.directory,     x.rights,       x.moderator};
+  return std::tuple{x.locked_by_app, x.locked_until,        x.confined, x.directory, x.rights,
+                    x.moderator,     x.is_self_registered()};
 }
 
 } // namespace
@@ -153,15 +153,20 @@ void app_users::put(const waiting_request& x, const wire::put_user& body) {
   import_lock(body.locked_until);
   auto has_other_rights =
     was_confined != state_.is_confined() || was_moderator != account.moderator;
-  auto change = state_.account_row();
+  auto adopts = body.adopt && account.is_self_registered();
+  auto logged_out = adopts ? state_.devices_online() : std::vector<device_id>{};
+  auto change = adopts ? adopt() : effect{};
+  change.append(state_.account_row());
   if (!existed || access_of(account) != earlier_access)
     change = io_.audited(x, std::move(change));
-  io_.commit_for(x, std::move(change), [this, x, existed, has_other_rights, then = account] {
-    if (state_.is_locked() || has_other_rights)
-      disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
-    tell_of_rights(state_);
-    answer(x, then, existed);
-  });
+  io_.commit_for(
+    x, std::move(change), [this, x, existed, has_other_rights, logged_out, then = account] {
+      disconnect_(logged_out, ec::revoked);
+      if (state_.is_locked() || has_other_rights)
+        disconnect_(state_.devices_online(), state_.is_locked() ? ec::locked : ec::kicked);
+      tell_of_rights(state_);
+      answer(x, then, existed);
+    });
 }
 
 void app_users::answer(const waiting_request& x, const record::account& then, bool existed) {
@@ -180,10 +185,16 @@ void app_users::answer(const waiting_request& x, const record::account& then, bo
                                then.locked_by_app,
                                state_.tenant_policy.quotas().users,
                                then.deactivated,
-                               then.moderator});
+                               then.moderator,
+                               then.is_self_registered()});
 }
 
-/// Only the first token after a new key writes.
+effect app_users::adopt() {
+  state_.account->password_hash.clear();
+  state_.account->registered = false;
+  return devices_.forget_all();
+}
+
 void app_users::decide(const waiting_request& x, const wire::issue_token& body) {
   auto existed = state_.account.has_value();
   if (!has_person(x, body.name, body.id))
@@ -191,17 +202,8 @@ void app_users::decide(const waiting_request& x, const wire::issue_token& body) 
   if (auto wrong = state_.why_shut_out(*x.from); wrong != ec::none)
     return io_.refuse(x, wrong);
   auto& account = *state_.account;
-  effect change;
-  if (account.token_key.empty()) {
-    account.token_key = make_token();
-    change = state_.account_row();
-  }
-  if (!existed) {
-    auto made = audit_record_of(*x.from, wire::put_user{account.name}, "put-user", "by_token");
-    change = io_.writer_io::audited(made, std::move(change));
-    made.target = "user " + account.name;
-    state_.out->audit_lines.push_back(std::move(made));
-  }
+  if (account.is_self_registered())
+    return io_.refuse(x, is_not_of_app());
   auto now = state_.now.trusted();
   std::chrono::microseconds holds = std::chrono::seconds{body.seconds};
   if (body.seconds == 0)
@@ -209,7 +211,14 @@ void app_users::decide(const waiting_request& x, const wire::issue_token& body) 
   auto claim =
     short_token_claim::of(body.device.empty() ? temporary_device(day_of(now), random_number())
                                               : device_of(state_.id, body.device),
-                          now + holds.count());
+                          now + holds.count(), x.from->grant.issuer);
+  auto change = prepare_short_token(account, claim) ? state_.account_row() : effect{};
+  if (!existed) {
+    auto made = audit_record_of(*x.from, wire::put_user{account.name}, "put-user", "by_token");
+    change = io_.writer_io::audited(made, std::move(change));
+    made.target = "user " + account.name;
+    state_.out->audit_lines.push_back(std::move(made));
+  }
   io_.commit_for(x, std::move(change),
                  [this, x, claim, name = account.name,
                   token = sign_short_token(*state_.signing, account, claim)] {

@@ -5,6 +5,13 @@
 
 namespace parley::core {
 
+/// The refusal of a backend's token or a JWT for a self-registered account.
+inline complaint is_not_of_app() {
+  return {ec::name_taken,
+          "somebody has registered this name with a password; the app can take the account over "
+          "with PUT /v1/users/@NAME and {\"adopt\": true}"};
+}
+
 /// Makes the account of a person for whom the app vouches, with the app's defaults. A confined user
 /// gets no directory.
 void create_app_user(inbox_state& state, inbox_io& io, const std::string& name,
@@ -38,6 +45,7 @@ private:
   /// Refuses the request if not.
   bool has_person(const waiting_request& x, std::string_view name, std::string_view app_id,
                   bool confined = false);
+  effect adopt();
   void lock(bool yes);
   void import_lock(time_us until);
 

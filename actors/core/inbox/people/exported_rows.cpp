@@ -1,5 +1,6 @@
 #include "actors/core/inbox/people/exported_rows.hpp"
 
+#include "actors/core/timeline/read_position.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/app_ids.hpp"
 #include "schema/codec.hpp"
@@ -256,7 +257,7 @@ conversation::conversation(conversation_id id, const record::account& user, cons
   if (auto box = first_in<record::mailbox>(found[mailbox_result]))
     data.update({{"title", box->title},
                  {"tags", box->tags},
-                 {"read", box->read_seq},
+                 {"read", std::max(box->read_seq, member ? read_position(*member) : 0)},
                  {"pinned", box->settings.pinned},
                  {"muted_until", box->settings.muted_until},
                  {"notify", wire::name_of(box->settings.notify)}});

@@ -20,7 +20,9 @@ profile::profile(inbox_state& state, inbox_io& io, presence& people)
 void profile::decide(const waiting_request& x, const wire::set_profile& body) {
   if (!state_.account)
     return io_.refuse(x, ec::wrong_credentials);
-  auto is_news = body.shown.display_name != state_.account->profile.display_name;
+  auto& shown = state_.account->profile;
+  auto display_name = body.display_name.value_or(shown.display_name);
+  auto is_news = display_name != shown.display_name;
   if (auto code = state_.settings && is_news
                     ? verdict_on(*state_.settings, *x.from, {}, x.what.body)
                     : ec::none;
@@ -31,14 +33,14 @@ void profile::decide(const waiting_request& x, const wire::set_profile& body) {
   if (app != nullptr && app->has_failed())
     return io_.refuse(x, app->failure());
   auto name = judge_text(
-    body.shown.display_name, cut_to(x.from->replacement, is_news ? limits::display_name_bytes : 0),
+    display_name, cut_to(x.from->replacement, is_news ? limits::display_name_bytes : 0),
     {is_judged ? state_.tenant_policy.words() : nullptr, app != nullptr ? app->words() : nullptr});
   if (name.refused || !name.flagged.empty()) // A case needs a message.
     return io_.refuse(x, {ec::refused, std::string{has_listed_word}});
-  auto& shown = state_.account->profile;
-  shown.display_name = name.text;
-  if (body.shown.avatar != shown.avatar)
-    shown.set_avatar(body.shown.avatar, x.from->is_service());
+  if (is_news)
+    shown.display_name = name.text;
+  if (body.avatar && *body.avatar != shown.avatar)
+    shown.set_avatar(*body.avatar, x.from->is_service());
   io_.commit_for(x, state_.account_row(), [this, x] { io_.answer(x, wire::done{}); });
 }
 

@@ -9,6 +9,7 @@
 #include "schema/codec.hpp"
 #include "schema/id_text.hpp"
 #include "schema/identity.hpp"
+#include "schema/limits/logins.hpp"
 #include "schema/limits/push.hpp"
 #include "schema/retry.hpp"
 
@@ -204,7 +205,10 @@ void alert_sender::send(attempt x, const wire::message* shown, const push_sender
   job.sounds =
     job.sounds && content != nullptr && !is_quiet(tokens_.all().quiet_hours, state_.now.trusted());
   job.others_remain = book_.shows_other_than(x.conversation);
-  if (shown != nullptr)
+  if (shown != nullptr
+      && state_.has_ended(state_.known_device(x.device)->grant, limits::pushes_outlast_login_for))
+    put_anonymous_words(job, content);
+  else if (shown != nullptr)
     put_words(job, box_of(x), sender, content, tokens_.app_named(token->app)->text);
   pace_.count(x.device, state_.now.steady);
   x.to_apns = tokens_.app_named(token->app)->provider == wire::push_provider::apns;

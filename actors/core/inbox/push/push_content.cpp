@@ -51,4 +51,8 @@ void put_words(push_job& job, const record::mailbox& box, const push_sender& sen
   job.sound = own.sound;
 }
 
+void put_anonymous_words(push_job& job, const wire::content* content) {
+  job.text = words_of_push(job, content, false);
+}
+
 } // namespace parley::core

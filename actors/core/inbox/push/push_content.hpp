@@ -21,4 +21,7 @@ struct push_sender {
 void put_words(push_job& job, const record::mailbox& box, const push_sender& sender,
                const wire::content* content, bool app_has_text);
 
+/// The same without a sender, a room or a text, for a device whose login has ended.
+void put_anonymous_words(push_job& job, const wire::content* content);
+
 } // namespace parley::core

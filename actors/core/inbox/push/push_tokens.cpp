@@ -39,7 +39,9 @@ void push_tokens::decide(const waiting_request& x, const wire::set_push& body) {
     return io_.refuse(x, wrong);
   if (auto wrong = has_short_token ? devices_.add_expected(*x.from) : ec::none; wrong != ec::none)
     return io_.refuse(x, wrong);
-  set(x, entry_of(*state_.known_device(x.from->device)), token_of(body, *app));
+  auto& own = entry_of(*state_.known_device(x.from->device));
+  auto before = std::ranges::find(own.tokens, body.voip, &record::push_token::voip);
+  set(x, own, token_of(body, *app, before != own.tokens.end() ? *before : record::push_token{}));
 }
 
 /// Clients set their token at each start, so one that is unchanged is never refused.

@@ -68,12 +68,12 @@ complaint check_token(const wire::set_push& x, const push_app& app) {
       ec::malformed,
       "an app of APNs takes a 'token', one of FCM a 'token' or a 'fid', and one of Web Push a 'subscription'"};
   if ((x.voip && app.provider != push_provider::apns)
-      || (x.data_only && app.provider != push_provider::fcm))
+      || (x.data_only == true && app.provider != push_provider::fcm))
     return {ec::malformed, "'voip' is only for APNs, and 'data_only' only for FCM"};
   auto address = address_of_token(x);
   if (address.size() > limits::push_token_bytes)
     return over(limits::push_token_bytes, "bytes in a push token");
-  if (auto wrong = check_push_words(x.words); wrong != ec::none)
+  if (auto wrong = check_push_words(x.words.value_or(wire::push_words{})); wrong != ec::none)
     return wrong;
   if (app.provider == push_provider::web)
     return check_subscription(x.subscription, app);
@@ -90,7 +90,10 @@ complaint check_token(const wire::set_push& x, const push_app& app) {
 }
 
 /// A token of APNs has one spelling, or two users could own it.
-record::push_token token_of(const wire::set_push& x, const push_app& app) {
+record::push_token token_of(const wire::set_push& x, const push_app& app,
+                            const record::push_token& before) {
+  auto words = x.words.value_or(
+    wire::push_words{before.message_words, before.deleted_words, before.call_words});
   auto address = address_of_token(x);
   return {app.name,
           kind_of_token(x),
@@ -99,13 +102,13 @@ record::push_token token_of(const wire::set_push& x, const push_app& app) {
           from_base64_url(x.subscription.keys.p256dh).value_or(""),
           from_base64_url(x.subscription.keys.auth).value_or(""),
           x.voip,
-          x.hide_text,
-          x.data_only,
-          std::string{x.words.message},
-          std::string{x.words.deleted},
-          std::string{x.words.call},
+          x.hide_text.value_or(before.hide_text),
+          x.data_only.value_or(before.data_only && app.provider == wire::push_provider::fcm),
+          std::string{words.message},
+          std::string{words.deleted},
+          std::string{words.call},
           0,
-          x.thread_mentions};
+          x.thread_mentions.value_or(before.thread_mentions)};
 }
 
 token_id id_of(const record::push_token& x) {

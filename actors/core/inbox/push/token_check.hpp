@@ -10,7 +10,9 @@ namespace parley::core {
 complaint check_token(const wire::set_push& x, const push_app& app);
 
 /// Returns the token of a request that has passed, without its time.
-record::push_token token_of(const wire::set_push& x, const push_app& app);
+/// It has the options of `before` that the request omits.
+record::push_token token_of(const wire::set_push& x, const push_app& app,
+                            const record::push_token& before);
 
 /// Returns true if the provider of the app takes tokens of this kind.
 bool fits(record::token_kind kind, const push_app& app);

@@ -36,6 +36,8 @@ void enter_tenant(inbox_state& state, inbox_io& io, std::string_view tenant) {
 }
 
 complaint why_no_new_user(const inbox_state& state) {
+  if (state.tenant_policy.is_deleted() && !state.account)
+    return tenant_was_deleted();
   auto most = state.tenant_policy.quotas().users;
   if (most == 0)
     return ec::none;

@@ -2,6 +2,7 @@
 
 #include "actors/core/policy/policy_view.hpp"
 #include "actors/core/settings/app_changes.hpp"
+#include "actors/core/settings/issuer_changes.hpp"
 #include "actors/core/writer/word_lists.hpp"
 #include "schema/limits/policy.hpp"
 #include "schema/tenants.hpp"
@@ -86,12 +87,12 @@ void settings_commands::decide(const waiting_request& x, const wire::delete_room
   change_rights(x, [&body](rights_settings& y) { return core::apply(body, y); });
 }
 
-void settings_commands::decide(const waiting_request& x, const wire::app_settings& body) {
+void settings_commands::decide(const waiting_request& x, const wire::put_settings& body) {
   effect change;
   auto code =
     settings_.change_app([&body](cluster_settings& y) { return core::apply(body, y); }, change);
   if (code == ec::no_request)
-    return io_.refuse(x, no_such_type(body.room_type));
+    return io_.refuse(x, no_such_type(*body.room_type));
   io_.commit_for(x, io_.audited(x, std::move(change)), [this, x, kept = settings_.current()] {
     announce(kept);
     io_.answer(x, shown(app_of(kept)));
@@ -122,6 +123,19 @@ void settings_commands::decide(const waiting_request& x, const wire::put_app_wor
 
 void settings_commands::decide(const waiting_request& x, const wire::ask_app_words& body) {
   answer_word_list(io_, x, app_words_owner(), body.action);
+}
+
+/// The version of an inbox's outbox row is a time that only rises.
+void settings_commands::take(const job_news& x) {
+  issuer_end end{x.what.number, x.what.time,
+                 static_cast<time_us>(x.confirms.version & ~keys::outbox_of_time)};
+  effect change;
+  std::ignore = settings_.change_app(
+    [&](cluster_settings& y) { return core::apply(end, y.issuers, state_.now.trusted()); }, change);
+  io_.commit(std::move(change), [this, done = x.confirms, kept = settings_.current()] {
+    announce(kept);
+    state_.confirm(done);
+  });
 }
 
 void settings_commands::execute(uint64_t ticket, const show_webhooks& x) {

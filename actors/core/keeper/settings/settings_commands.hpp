@@ -37,10 +37,13 @@ public:
 
   void decide(const waiting_request& x, const wire::ask_rights& body);
   void decide(const waiting_request& x, const wire::delete_room_type& body);
-  void decide(const waiting_request& x, const wire::app_settings& body);
+  void decide(const waiting_request& x, const wire::put_settings& body);
   void decide(const waiting_request& x, const wire::ask_settings& body);
   void decide(const waiting_request& x, const wire::put_app_words& body);
   void decide(const waiting_request& x, const wire::ask_app_words& body);
+
+  /// Takes the order `end_issuer`.
+  void take(const job_news& x);
 
   void execute(uint64_t ticket, const show_webhooks& x);
   void execute(uint64_t ticket, const show_push& x);

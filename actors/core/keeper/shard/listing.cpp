@@ -77,12 +77,12 @@ void listing::decide(const waiting_request& x, const wire::list_accounts& body) 
                   continue;
                 auto& known = read.emplace_back(*std::move(account));
                 auto until = known.locked_until > state_.now.trusted() ? known.locked_until : 0;
-                page.accounts.push_back({keys::user_at_end(row.key.bytes()), known.name,
-                                         known.role == record::role::service, known.created,
-                                         known.last_seen, known.locked_by_app || until != 0,
-                                         app_id_of(known), known.confined, known.directory, until,
-                                         known.locked_by_app, known.tenant, known.rights,
-                                         known.deactivated, known.moderator});
+                page.accounts.push_back(
+                  {keys::user_at_end(row.key.bytes()), known.name,
+                   known.role == record::role::service, known.created, known.last_seen,
+                   known.locked_by_app || until != 0, app_id_of(known), known.confined,
+                   known.directory, until, known.locked_by_app, known.tenant, known.rights,
+                   known.deactivated, known.moderator, known.is_self_registered()});
               }
               io_.answer_from_memory(x, std::move(page));
             });

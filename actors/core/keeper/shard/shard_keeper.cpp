@@ -32,7 +32,9 @@ void shard_keeper::take(const inbox_event& x) {
 void shard_keeper::begin_job(const job_news& x) {
   using enum record::job_order::verb;
   auto shard = shard_of(state_.id);
-  if (x.what.what == fold_usage)
+  if (x.what.what == end_issuer)
+    settings_.take(x);
+  else if (x.what.what == fold_usage)
     jobs_.runner.start(sum_usage(shard, state_.now.trusted()));
   else if (x.what.what == end_usage)
     jobs_.runner.start(delete_usage(shard, x.what.tenant), x.confirms);

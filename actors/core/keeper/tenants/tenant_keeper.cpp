@@ -28,10 +28,6 @@ std::optional<Record> only_row_of(const std::vector<row>& found) {
   return found.empty() ? std::nullopt : record::decode<Record>(found.front().value.bytes());
 }
 
-record::audit cancellation_by(const waiting_request& put) {
-  return audit_record_of(*put.from, put.what.body, "cancel-tenant-deletion", "by_put");
-}
-
 /// Release 0.5.0 has not stored when the deletion was scheduled.
 wire::deletion shown_schedule(const record::tenant& x) {
   std::chrono::microseconds delay = std::chrono::days{x.deletion_days};
@@ -123,28 +119,28 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_tenant& bod
   if (is_deleting())
     return io_.refuse(x, tenant_is_deleting);
   if (body.delete_after_days != 0)
-    return schedule_deletion(x, body.tenant, "delete_after_days", body.delete_after_days);
-  made(body.tenant);
-  change_state(x, body.suspended ? wire::tenant_state::suspended : wire::tenant_state::active);
+    return io_.refuse(x, {ec::malformed, "schedule a deletion with scheduleTenantDeletion"});
+  auto& row = made(body.tenant);
+  if (row.delete_at != 0 && body.suspended == false)
+    return io_.refuse(x, {ec::conflict, "the tenant is scheduled for deletion; cancel that first, "
+                                        "with DELETE /v1/tenants/TENANT/deletion"});
+  auto is_suspended = body.suspended.value_or(row.state == wire::tenant_state::suspended);
+  row.was_suspended = body.suspended.value_or(row.was_suspended);
+  change_state(x, is_suspended ? wire::tenant_state::suspended : wire::tenant_state::active,
+               row.delete_at);
 }
 
 void tenant_keeper::decide(const waiting_request& x, const wire::schedule_tenant_deletion& body) {
-  schedule_deletion(x, body.tenant, "after_days", body.after_days);
-}
-
-void tenant_keeper::schedule_deletion(const waiting_request& x, std::string_view name,
-                                      std::string_view field, uint32_t days) {
+  auto days = body.after_days;
   if (days == 0 || days > limits::tenant_deletion_days)
     return io_.refuse(
       x, {ec::malformed,
-          "'" + std::string{field} + "' must be at "
+          "'after_days' must be at "
             + (days == 0 ? "least 1" : "most " + std::to_string(limits::tenant_deletion_days))});
-  if (state_.format < record::format_with_lifecycle)
-    return io_.refuse(x, {ec::unsupported, "'delete_after_days' needs 0.5.0 on all nodes"});
   if (row_)
     return schedule_deletion(x, days);
   // A tenant's first user or room is answered before the order that makes this row arrives.
-  auto schedule_if_used = [this, x, name, days](const rows& found) {
+  auto schedule_if_used = [this, x, name = body.tenant, days](const rows& found) {
     if (found.code != ec::none)
       return io_.refuse(x, found.code);
     if (!row_ && std::ranges::all_of(found.results, &std::vector<row>::empty))
@@ -220,9 +216,6 @@ void tenant_keeper::change_state(const waiting_request& x, wire::tenant_state to
   auto& row = *row_;
   auto has_new_job = row.state != to || (row.delete_at == 0 && delete_at != 0);
   effect change;
-  if (row.delete_at != 0 && delete_at == 0 && wire::is_any<wire::put_tenant>(x.what.body))
-    change =
-      io_.audited(state_.out->audit_lines.emplace_back(cancellation_by(x)), std::move(change));
   if (row.state != to)
     enter(to, change);
   row.delete_at = delete_at;
@@ -312,10 +305,12 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_quotas& bod
     return io_.refuse(x, tenant_is_deleting);
   if (!row_)
     return io_.refuse(x, no_such_tenant);
-  if (body.quotas.messages_per_minute > limits::quota_messages_per_minute)
+  if (body.messages_per_minute > limits::quota_messages_per_minute)
     return io_.refuse(x, {ec::malformed, "'max_messages_per_minute' must be at most "
                                            + std::to_string(limits::quota_messages_per_minute)});
-  row_->quotas = body.quotas;
+  auto& quotas = row_->quotas;
+  quotas = {body.users.value_or(quotas.users), body.file_bytes.value_or(quotas.file_bytes),
+            body.messages_per_minute.value_or(quotas.messages_per_minute)};
   commit_row({}, begin_metering(), &x,
              [this, x, then = *row_] { io_.answer(x, shown_tenant(then)); });
 }
@@ -373,6 +368,8 @@ void tenant_keeper::decide(const waiting_request& x, const wire::put_words& body
 void tenant_keeper::put_words(const waiting_request& x, const wire::put_words& body) {
   if (auto wrong = is_deleting() ? tenant_is_deleting : why_closed_for(*x.from); wrong != ec::none)
     return io_.refuse(x, wrong);
+  if (body.type.empty() && !row_ && has_tombstone_)
+    return io_.refuse(x, tenant_was_deleted());
   words_version_ = std::max(words_version_ + 1, static_cast<uint64_t>(state_.now.wall));
   effect change;
   put_word_list(state_.id, body.action, body.lines, words_version_, change);

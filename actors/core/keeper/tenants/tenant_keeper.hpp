@@ -59,8 +59,6 @@ private:
   complaint why_closed_for(const origin& who) const;
   void enter(wire::tenant_state to, effect& change);
   void change_state(const waiting_request& x, wire::tenant_state to, time_us delete_at = 0);
-  void schedule_deletion(const waiting_request& x, std::string_view name, std::string_view field,
-                         uint32_t days);
   void schedule_deletion(const waiting_request& x, uint32_t days);
   void erase(std::string_view name, const waiting_request* x, std::function<void()> then);
   wire::deletion shown_receipt() const;

@@ -62,7 +62,7 @@ public:
   const user_checked& of(user_id user) const;
 
   /// Returns the account of a user whose inbox has answered, for make_caller().
-  account_status status_of(user_id user, std::string_view name) const;
+  account_status status_of(user_id user, std::string_view name = {}) const;
 
   /// Returns true if the user's inbox was asked, and has no account for this room's tenant.
   bool is_nobody(user_id user) const {

@@ -1,7 +1,9 @@
 #include "actors/core/room/members/membership.hpp"
 
 #include "actors/core/room/moderation/moderation_log.hpp"
+#include "actors/core/timeline/read_position.hpp"
 #include "actors/core/timeline/visibility.hpp"
+#include "schema/limits/requests.hpp"
 #include "schema/limits/rooms.hpp"
 #include "schema/limits/safety.hpp"
 #include "schema/limits/sealed.hpp"
@@ -22,6 +24,16 @@ void count_return(record::member& x, time_us now) {
 void note_orphaned(room_state& room, room_log& log, seq_t owner_left) {
   room.conversation->orphaned = owner_left;
   log.put_conversation();
+}
+
+/// Returns as many as fit into an append. A join checks the invitations of the others.
+std::vector<user_id> invited_by(const room_state& room, const people& inviters) {
+  std::vector<user_id> result;
+  for (auto& [user, outsider] : room.members.outsiders())
+    if (outsider.invited_by && result.size() < limits::page_rows / 2
+        && std::ranges::contains(inviters, outsider.invited_by, &person::first))
+      result.push_back(user);
+  return result;
 }
 
 /// Returns true if members are left, with whom a task goes on.
@@ -117,11 +129,9 @@ record::outbox move_members(room_state& room, room_log& log, const origin& from,
     if (!enters && room.rules.format >= record::format_with_channels)
       news.members.back().sort_time = sort_time;
     if (!enters) // The inbox no longer asks what the user has read by writing.
-      news.members.back().headstart.read =
-        std::max(member.truly.read, member.own ? member.own->seen : 0);
+      news.members.back().headstart.read = read_position(member);
   }
-  if (enters)
-    drop_outsiders(room, log, ids_of(who));
+  drop_outsiders(room, log, enters ? ids_of(who) : invited_by(room, who));
   if (room.conversation->access == wire::room_access::open) // Directories show the count.
     log.building().changes_conversation = true;
   return news;
@@ -162,7 +172,9 @@ void invite_people(room_state& room, room_log& log, const origin& from, const pe
   row.invitation = {room.id, room.conversation->title, from.name, until,
                     static_cast<uint32_t>(room.members.size())};
   for (auto& [user, name] : who) {
-    room.members.put_outsider(user, {name, false, now, until, {}, from.user}, log.rows());
+    room.members.put_outsider(
+      user, {name, false, now, until, {}, from.user, {}, from.kind == caller_kind::acting_backend},
+      log.rows());
     row.invited.push_back(user);
   }
   log.put_outbox({std::move(row), {}, 0});

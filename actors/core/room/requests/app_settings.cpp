@@ -106,7 +106,7 @@ void change_member_data(room_state& room, room_log& log, const waiting_request& 
     room.members.put(user, member, log.rows());
     what.members.emplace_back(member.name);
   }
-  auto seq = store_member_event(room, log, *x.from, std::move(what), room.hides_members());
+  auto seq = store_member_event(room, log, *x.from, std::move(what));
   log.answer(x, wire::change{room.id, seq, false});
 }
 

@@ -5,6 +5,7 @@
 #include "actors/core/room/timeline/folded_scan.hpp"
 #include "actors/core/room/timeline/threads.hpp"
 #include "actors/core/timeline/present.hpp"
+#include "actors/core/timeline/tombstone.hpp"
 #include "actors/core/timeline/visibility.hpp"
 #include "schema/codec.hpp"
 #include "schema/limits/messages.hpp"
@@ -191,16 +192,29 @@ void history_requests::decide(const waiting_request& x, const wire::read_version
 void history_requests::show_versions(const waiting_request& x, seq_t seq, const rows& found) {
   if (found.results[0].empty() || !written(found.results[0][0].value) || !found.results[2].empty())
     return log_.refuse(x, ec::unknown_message);
+  auto original = found.results[0][0].value;
+  std::vector<seq_t> versions{seq};
   std::vector<query> edits;
   for (auto& y : found.results[1])
     if (auto now = room_.revised_for(*x.from, y))
-      for (auto edit : now->edits)
+      for (auto edit : now->edits) {
+        versions.push_back(edit);
         edits.push_back({keys::messages(room_.id, edit, edit)});
-  auto answer = [this, x, seq, original = found.results[0][0].value](const rows& edited) {
-    wire::versions_page result{room_.id, seq, {original.bytes()}};
+      }
+  auto answer = [this, x, seq, original, versions](const rows& edited) {
+    std::vector<frame> records{original};
     for (auto& y : edited.results)
-      for (auto& z : y)
-        result.records.push_back(z.value.bytes());
+      records.push_back(y.empty() ? frame{} : y.front().value);
+    auto author = written(original)->sender;
+    wire::versions_page result{room_.id, seq, {}};
+    for (size_t i = 0; i < records.size(); ++i) {
+      if (records[i].bytes().empty())
+        continue;
+      if (i + 1 < records.size()
+          && !room_.sees_earlier_version(*x.from, author, versions[i], versions[i + 1]))
+        records[i] = tombstone_of(records[i], {wire::tombstone_kind::hidden, 0});
+      result.records.push_back(records[i].bytes());
+    }
     room_.out->answer(x.from->session, x.what.number,
                       wire::encode_answer(x.what.number, std::move(result)));
   };

@@ -25,7 +25,7 @@ bool link_requests::know_links() {
   return links_.has_value();
 }
 
-/// Checks what the room knows. A link that fails only `maker_may_invite` stays in the list, so that
+/// Checks what the room knows. A link that fails only `may_admit` stays in the list, so that
 /// an admin can revoke it before its maker is unlocked.
 bool link_requests::holds(const record::link& x) const {
   if (x.uses == 0 || room_.now.trusted() >= x.until)
@@ -34,12 +34,6 @@ bool link_requests::holds(const record::link& x) const {
     return !room_.conversation->dissolved;
   auto maker = room_.members.current(x.by);
   return maker != nullptr && (room_.can(*maker) & set_of(permission::invite)) != 0;
-}
-
-bool link_requests::maker_may_invite(const record::link& x) const {
-  auto maker = make_caller({x.delegated ? credential::type::delegation : credential::type::stored},
-                           checks_.status_of(x.by, maker_of(x)), room_.tenant);
-  return maker.refusal == ec::none && !maker.caller.lacks(user_right::invite);
 }
 
 record::link* link_requests::find(std::string_view code) {
@@ -75,7 +69,7 @@ void link_requests::decide(const waiting_request& x, const wire::enter& body) {
   if (inside && !body.look) // Also a repeat of the request that took the last use.
     return log_.answer(x, wire::change{room_.id, room_.head, false});
   auto link = find(body.code);
-  if (link == nullptr || !maker_may_invite(*link))
+  if (link == nullptr || !members_.may_admit(link->by, link->delegated, *x.from))
     return log_.refuse(x, ec::unknown_conversation);
   if (body.look)
     return log_.answer(x,

@@ -22,7 +22,6 @@ public:
 private:
   bool know_links();
   record::link* find(std::string_view code);
-  bool maker_may_invite(const record::link& x) const;
   bool holds(const record::link& x) const;
   std::string_view maker_of(const record::link& x) const;
   complaint make(const origin& from, const wire::change_links& what);

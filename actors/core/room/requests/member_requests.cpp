@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/member_requests.hpp"
 
+#include "actors/core/access/caller.hpp"
 #include "actors/core/access/field_rules.hpp"
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/members/membership.hpp"
@@ -223,7 +224,8 @@ bool member_requests::sort_guests(const waiting_request& x,
     auto objects = checked.refuses || (checked.invited_only && !x.from->is_service());
     if (objects && outside != wire::member_list::asking) {
       out.pending = true;
-      if (outside != wire::member_list::invited && !room_.rules.upgrading)
+      auto earlier = invitation_of(one.first);
+      if ((earlier == nullptr || !has_inviter(*earlier)) && !room_.rules.upgrading)
         out.invited.push_back(one);
     } else if (checked.full) {
       return refuse(ec::too_many_conversations, one.second);
@@ -242,8 +244,34 @@ void member_requests::invite(const origin& from, const people& who) {
 
 // -- who comes by themselves ----------------------------------------------------------------
 
+const record::outsider* member_requests::invitation_of(user_id user) const {
+  auto is_invited = room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited;
+  return is_invited ? &room_.members.outsiders().at(user) : nullptr;
+}
+
+/// An inviter who never was a member is a backend.
+bool member_requests::has_inviter(const record::outsider& x) const {
+  auto inviter = room_.members.find(x.invited_by);
+  return inviter == nullptr
+         || (inviter->left == 0 && (room_.can(*inviter) & set_of(permission::invite)) != 0);
+}
+
+bool member_requests::may_admit(user_id inviter, bool delegated, const origin& guest) const {
+  auto host = make_caller({delegated ? credential::type::delegation : credential::type::stored},
+                          checks_.status_of(inviter), room_.tenant);
+  return host.refusal == ec::none && !host.caller.lacks(user_right::invite)
+         && (host.caller.is_trusted() || !guest.confined || !guest.lacks(user_right::join_rooms));
+}
+
 bool member_requests::ready(const waiting_request& x, const wire::join&) {
-  return room_.members.current(x.from->user) || checks_.know_user(x.from->user, x.from->user);
+  auto user = x.from->user;
+  if (room_.members.current(user))
+    return true;
+  auto invitation = invitation_of(user);
+  auto known = checks_.know_user(user, user);
+  return (invitation == nullptr
+          || checks_.know_user(invitation->invited_by, invitation->invited_by))
+         && known;
 }
 
 void member_requests::decide(const waiting_request& x, const wire::join&) {
@@ -255,7 +283,15 @@ void member_requests::decide(const waiting_request& x, const wire::join&) {
     return;
   auto access = room_.conversation->access;
   auto before = room_.members.find(user);
-  auto invited = room_.members.list_of(user, room_.now.trusted()) == wire::member_list::invited;
+  auto invitation = invitation_of(user);
+  auto invited = invitation != nullptr
+                 && (checks_.of(invitation->invited_by).service || has_inviter(*invitation))
+                 && may_admit(invitation->invited_by, invitation->delegated, *x.from);
+  if (invitation != nullptr && !invited) {
+    drop_outsiders(room_, log_, {&user, 1});
+    if (access == wire::room_access::closed)
+      return log_.refuse(x, forbidden("the invitation has ended", "ask a member for a new one"));
+  }
   if (!invited && x.from->lacks(user_right::join_rooms))
     log_.refuse(x, access::check_right(*x.from, user_right::join_rooms));
   else if (!invited && access == wire::room_access::by_request)

@@ -34,6 +34,10 @@ public:
   /// Whether a user who is no member is kept out whatever the entrance says; refuses if so.
   bool keeps_out(const waiting_request& x);
 
+  /// Returns true if the account of an inviter, which must be known, still lets this caller in by
+  /// an invitation or a link. A confined user follows only those of the app.
+  bool may_admit(user_id inviter, bool delegated, const origin& guest) const;
+
   /// Lets in who comes by themselves, unless a limit forbids it. Answers in either case.
   bool let_in(const waiting_request& x);
 
@@ -50,6 +54,8 @@ private:
                    guests& out);
 
   void invite(const origin& from, const people& who);
+  const record::outsider* invitation_of(user_id user) const;
+  bool has_inviter(const record::outsider& x) const;
   void ask_to_join(const waiting_request& x);
 
   room_state& room_;

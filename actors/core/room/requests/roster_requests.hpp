@@ -10,7 +10,7 @@
 
 namespace parley::core {
 
-/// A backend makes a managed room equal to a roster. All of it is checked before anything changes.
+/// A backend sets the members of a managed room. All of it is checked before anything changes.
 /// A large change takes several appends, so a crash may leave a part; a repeat does the rest.
 class roster_requests {
 public:
@@ -25,10 +25,11 @@ public:
 private:
   complaint check(const origin& from, const wire::set_roster& body) const;
   std::vector<std::string_view> newcomers_in(const wire::set_roster& body) const;
+  bool has_nothing_to_add(const wire::set_roster& body) const;
   people members_missing_in(const wire::set_roster& body) const;
   void change_settings(const origin& from, const wire::set_roster& body);
   void withdraw_invitations();
-  void move(const origin& from, wire::event_kind kind, const people& who);
+  void move(const origin& from, wire::event_kind kind, const people& who, bool hidden);
   void give_roles(const origin& from, const wire::set_roster& body);
 
   room_state& room_;

@@ -4,6 +4,7 @@
 #include "actors/core/room/timeline/threads.hpp"
 #include "actors/core/timeline/present.hpp"
 #include "actors/core/timeline/tombstone.hpp"
+#include "actors/core/timeline/visibility.hpp"
 #include "schema/limits/messages.hpp"
 #include "schema/limits/requests.hpp"
 
@@ -29,8 +30,7 @@ bool names_hidden_members(const room_state& room, const wire::event& x, const or
   if (x.members.empty() || x.kind == wire::event_kind::offered || room.is_read_by(reader))
     return false;
   auto member = room.members.find(reader.user);
-  return member != nullptr && !room.shows_members_to(*member)
-         && (room.hides_member_events() || x.kind == wire::event_kind::data_changed);
+  return member != nullptr && !room.shows_members_to(*member);
 }
 
 /// For a reader without `see_log`. Format 9 tells in the timeline who asked, and who was refused,
@@ -55,6 +55,27 @@ void hide_if_private(const room_state& room, frame& record, const origin& reader
     }
     record = wire::encode_answer(0, std::move(*message));
   }
+}
+
+std::optional<seq_t> target_of_edit(const frame& record) {
+  auto stored = wire::decode_server(record);
+  auto message = stored ? std::get_if<wire::message>(&stored->body) : nullptr;
+  auto change = message != nullptr ? std::get_if<wire::revision>(&message->body) : nullptr;
+  return change != nullptr && change->kind == wire::revision_kind::edit
+           ? std::optional{change->target}
+           : std::nullopt;
+}
+
+/// `target` is the row of the edited message's changes.
+void hide_if_replaced(const room_state& room, row& edit, const row& target, const origin& reader) {
+  auto seq = keys::seq_at_end(edit.key.bytes());
+  auto edits = room.revised_for(reader, target).value_or(record::revised{}).edits;
+  auto next = std::ranges::upper_bound(edits, seq);
+  auto stored = wire::decode_server(edit.value);
+  if (next != edits.end()
+      && !room.sees_earlier_version(reader, std::get<wire::message>(stored->body).sender, seq,
+                                    *next))
+    edit.value = tombstone_of(edit.value, {wire::tombstone_kind::hidden, 0});
 }
 
 } // namespace
@@ -85,6 +106,7 @@ void presenter::present_rows(const waiting_request& x, const stored_page& page, 
   for (auto& y : page.hidden)
     hidden.insert(keys::seq_at_end(y.key.bytes()));
   auto view = room_.view_of(*x.from);
+  auto member = x.from->kind == caller_kind::viewer ? nullptr : room_.members.find(x.from->user);
   auto history = std::get_if<wire::read_history>(&x.what.body);
   std::vector<item> items;
   std::vector<query> queries;
@@ -104,6 +126,9 @@ void presenter::present_rows(const waiting_request& x, const stored_page& page, 
         break;
       next.last_edit = ask({keys::messages(room_.id, edits.back(), edits.back())});
     }
+    if (!room_.is_read_by(*x.from) && (member == nullptr || !is_in_stay(*member, seq)))
+      if (auto target = target_of_edit(next.stored.value))
+        next.target = ask(query::of_row(keys::revised(room_.id, *target)));
     if (next.now.replies != 0 && !sees_all_from(view, seq))
       next.replies = ask(replies_in_view(room_, view, seq, seq));
     next.marks_own_reactions = history != nullptr && history->folded && !next.now.reactions.empty();
@@ -124,6 +149,8 @@ std::vector<row> presenter::finish(const origin& reader, const std::vector<item>
   for (auto x : items) {
     if (has_secrets)
       hide_if_private(room_, x.stored.value, reader);
+    if (x.target && !found.results[*x.target].empty())
+      hide_if_replaced(room_, x.stored, found.results[*x.target].front(), reader);
     if (x.replies)
       count_replies(room_.view_of(reader), found.results[*x.replies], x.now);
     frame last_edit;

@@ -38,6 +38,7 @@ private:
     std::optional<size_t> last_edit{};
     std::optional<size_t> replies{};
     std::optional<size_t> own{};
+    std::optional<size_t> target{}; ///< The changes of the message that this record edits.
     bool marks_own_reactions = false;
   };
 

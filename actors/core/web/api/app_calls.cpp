@@ -22,10 +22,6 @@ void add_app_id(http_call& x) {
   x.arguments()["id"] = x.marked_parameter("name", app_id_mark);
 }
 
-void reply_put(http_call& x, const wire::server_body& said, bool existed) {
-  x.reply_as(existed ? 200 : 201, said);
-}
-
 } // namespace
 
 void put_user(http_call& x) {
@@ -33,33 +29,18 @@ void put_user(http_call& x) {
   auto& asked = x.arguments();
   auto changes = nlohmann::json::object();
   for (auto& field : fields_in(x.way().body))
-    if (field.name != "data" && field.name != "locked_until") // These say what they change.
+    if (field.name != "data" && field.name != "locked_until" && field.name != "adopt")
       changes[field.name] = asked.contains(field.name);
   asked["changes"] = std::move(changes);
   add_app_id(x);
   x.ask("put_user", asked, [&x](const wire::server_body& said) {
-    reply_put(x, said, std::get<wire::app_user>(said).repeated);
+    x.reply_as(std::get<wire::app_user>(said).repeated ? 200 : 201, said);
   });
 }
 
 void ask_about_user(http_call& x) {
   add_app_id(x);
   ask_request(x);
-}
-
-void put_room(http_call& x) {
-  auto key = x.marked_parameter("room", room_key_mark);
-  if (key.empty())
-    return x.refuse(ec::malformed, "PUT creates a room by the app's key: /v1/rooms/key:KEY");
-  forbid_fields(x, {"key", "managed"});
-  auto room = x.take_text("room");
-  x.arguments()["key"] = key;
-  x.ask("create_room", x.arguments(), [&x, room](const wire::server_body& made) {
-    x.ask("get_room", {{"room", room}},
-          [&x, existed = std::get<wire::change>(made).repeated](const wire::server_body& said) {
-            reply_put(x, said, existed);
-          });
-  });
 }
 
 } // namespace parley::core

@@ -67,6 +67,8 @@ constexpr auto frame_of_document = R"json({
     "parameters": {
       "IdempotencyKey": {"name": "Idempotency-Key", "in": "header", "schema": {"type": "string"},
         "description": "A key that identifies the request. A repeat with the same key changes nothing, and gets the first answer."},
+      "IfNoneMatch": {"name": "If-None-Match", "in": "header", "schema": {"type": "string"},
+        "description": "With *, the request only creates. If the room exists, nothing changes, and the status is 412."},
       "ParleyAs": {"name": "Parley-As", "in": "header", "schema": {"type": "string"},
         "description": "The user for whom the request is made, as a name or as id: and the app's id. It needs an API key with the scope act. A key with the scope rooms may use it for the routes of that scope."},
       "ParleyTenant": {"name": "Parley-Tenant", "in": "header", "schema": {"type": "string"},
@@ -184,8 +186,10 @@ private:
 
   /// Returns the schema of a field of the route's query or body.
   ordered field_of(const route& x, const std::string& name) {
-    auto& request = x.takes.empty() ? schema_of(member_of("ClientFrame", x.member))
-                                    : schemas_.at(std::string{x.takes});
+    if (!x.takes.empty())
+      if (auto& own = schemas_.at(std::string{x.takes}).at("properties"); own.contains(name))
+        return own.at(name);
+    auto& request = schema_of(member_of("ClientFrame", x.member));
     auto& owner = request.at("properties").contains(name) || x.then.empty()
                     ? request
                     : schema_of(member_of("ClientFrame", x.then));
@@ -217,6 +221,8 @@ private:
       result.push_back(parameter(field, "query", field_of(x, field.name)));
     if (x.takes_idempotency_key())
       result.push_back(component("parameters", "IdempotencyKey"));
+    if (x.puts_room())
+      result.push_back(component("parameters", "IfNoneMatch"));
     if (x.who != caller::anyone) {
       result.push_back(component("parameters", "ParleyAs"));
       result.push_back(component("parameters", "ParleyTenant"));

@@ -1,13 +1,9 @@
 #include "actors/core/web/api/policy_calls.hpp"
 
-#include "actors/core/session/request_check.hpp"
 #include "actors/core/web/api/route_handlers.hpp"
 #include "actors/core/web/http_call.hpp"
-#include "schema/app_ids.hpp"
-#include "schema/codec.hpp"
 #include "schema/identity.hpp"
 #include "schema/json/json.hpp"
-#include "schema/json/request.hpp"
 #include "schema/limits/http.hpp"
 #include "schema/limits/policy.hpp"
 #include "schema/room_presets.hpp"
@@ -42,40 +38,6 @@ void read_cases(http_call& x, size_t reads) {
 }
 
 } // namespace
-
-/// A roster that is malformed makes no room.
-void put_roster(http_call& x) {
-  auto set_and_show = [&x](bool existed) {
-    x.ask("set_roster", x.arguments(), [&x, existed](const wire::server_body&) {
-      x.ask(
-        "get_room", {{"room", x.arguments()["room"]}},
-        [&x, existed](const wire::server_body& said) { x.reply_as(existed ? 200 : 201, said); });
-    });
-  };
-  auto key = x.marked_parameter("room", room_key_mark);
-  if (key.empty())
-    return set_and_show(true);
-  auto bytes = wire::read_request(1, "set_roster", x.arguments(), x.by());
-  auto request = wire::decode_client(bytes);
-  if (auto wrong = request ? check_request(request->body) : ec::too_large; wrong != ec::none)
-    return x.refuse(wrong.code, wrong.text);
-  auto& roster = std::get<wire::set_roster>(request->body);
-  nlohmann::json room{{"key", key}, {"title", roster.title}};
-  for (auto name : {"type", "access", "tags", "data", "directory"})
-    if (x.arguments().contains(name))
-      room[name] = x.arguments()[name];
-  x.ask("create_room", room, [set_and_show](const wire::server_body& made) {
-    set_and_show(std::get<wire::change>(made).repeated);
-  });
-}
-
-void put_settings(http_call& x) {
-  x.ask("settings", nlohmann::json::object(), [&x](const wire::server_body& now) {
-    auto wanted = wire::to_json(now).value;
-    wanted.update(x.arguments());
-    x.ask("put_settings", wanted, [&x](const wire::server_body& said) { x.reply(said); });
-  });
-}
 
 /// On the wire, false and an empty text look like an omitted field, so `without` names them.
 void put_room_type(http_call& x) {

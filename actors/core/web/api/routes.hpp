@@ -35,7 +35,7 @@ struct route {
   std::string_view member = {}; ///< The request that it makes, as schema/json/ calls it.
   std::string_view then = {};   ///< A further one, which has the fields that `member` lacks.
   std::string_view last = {};   ///< The field of the path's last parameter, if its name differs.
-  std::string_view takes = {};  ///< The type with the fields below, if it is not that request.
+  std::string_view takes = {};  ///< The type with those fields below that the request lacks.
   std::string_view query = {};  ///< Parameters, with a ? behind those that may be missing.
   std::string_view body = {};   ///< Fields, in the same way; *: bytes, which come in parts.
   bool body_is_text = false;    ///< Those bytes are a text, and each part is taken as it arrives.
@@ -50,6 +50,10 @@ struct route {
 
   bool gives_file() const noexcept {
     return who == caller::user_or_ticket || gives == "*/*";
+  }
+
+  bool puts_room() const noexcept {
+    return member == "create_room" && may_exist;
   }
 
   /// Returns whether a repeat of the request gets the first answer.

@@ -24,6 +24,16 @@ BOOST_AUTO_TEST_CASE(a_node_that_starts_waits_some_time_for_all_leaders) {
   BOOST_TEST(node.why_not(without(40, limits::ready_with_some_after)) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_node_that_starts_waits_some_time_for_the_format) {
+  readiness node;
+  auto seen = without(0);
+  seen.awaits_format = true;
+  BOOST_TEST(node.why_not(seen) == "the nodes have not agreed on the disk format yet");
+  BOOST_TEST(readiness::why_not_all(seen) != "");
+  seen.uptime = limits::ready_with_some_after;
+  BOOST_TEST(node.why_not(seen) == "");
+}
+
 BOOST_AUTO_TEST_CASE(an_outage_of_some_shards_leaves_a_node_ready) {
   readiness node;
   BOOST_TEST(node.why_not(without(0)) == "");

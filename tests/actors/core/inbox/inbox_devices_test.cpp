@@ -409,7 +409,7 @@ BOOST_AUTO_TEST_CASE(who_wants_something_written_on_a_full_disk_is_told_and_stay
   auto here = come(laptop);
   auto there = connection();
   holds_commits = true;
-  std::pair asked{here, say(here, laptop, wire::set_profile{{"Ada", {}}})};
+  std::pair asked{here, say(here, laptop, wire::set_profile{"Ada", ""})};
   std::pair came{there, say(there, {}, wire::login{"ada", "password", {}, {}})};
   step(committed{0, ec::storage_full});
   for (auto& x : {asked, came}) {

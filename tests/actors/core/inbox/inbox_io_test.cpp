@@ -56,6 +56,33 @@ BOOST_AUTO_TEST_CASE(what_is_too_large_for_one_append_is_several_and_done_with_t
   BOOST_TEST(done);
 }
 
+BOOST_AUTO_TEST_CASE(a_write_behind_one_that_uses_the_reserve_cannot_make_it_fail) {
+  auto write = [this](bool frees) {
+    effect change;
+    change.put(keys::cursor(ada, {1}, chat), record::encode(record::cursor{1}));
+    change.frees = frees;
+    io.commit(std::move(change), [] {});
+    return out.appends.back().what.frees;
+  };
+  BOOST_TEST(!write(false));
+  BOOST_TEST(write(true));
+  BOOST_TEST(write(false));
+  io.take(committed{2, ec::none});
+  BOOST_TEST(!write(false));
+}
+
+BOOST_AUTO_TEST_CASE(an_operator_learns_why_the_write_of_a_command_failed) {
+  state.in_cluster = true;
+  for (uint64_t ticket : {5, 6}) {
+    io.commit({}, [] {});
+    io.expect_outcome(ticket);
+  }
+  io.take(committed{1, ec::none});
+  io.fail(ec::storage_full);
+  BOOST_REQUIRE(out.outcomes.size() == 1u);
+  BOOST_TEST((out.outcomes[0].ticket == 6 && out.outcomes[0].code == ec::storage_full));
+}
+
 BOOST_AUTO_TEST_CASE(an_answer_from_memory_waits_until_the_state_is_known_to_be_the_newest) {
   state.in_cluster = true;
   io.answer_from_memory(asked(4), wire::done{});

@@ -60,7 +60,7 @@ BOOST_FIXTURE_TEST_SUITE(claims, fixture)
 
 BOOST_AUTO_TEST_CASE(others_see_how_a_user_wants_to_be_shown) {
   auto from = come(phone);
-  BOOST_TEST((code_of(ask(from, wire::set_profile{{"Ada L.", "pic"}})) == ec::none));
+  BOOST_TEST((code_of(ask(from, wire::set_profile{"Ada L.", "pic"})) == ec::none));
   restart();
   auto seen = std::get<wire::user_profile>(bob_asks(wire::ask_profile{"ada"}));
   BOOST_TEST((seen.user == ada));
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(others_see_how_a_user_wants_to_be_shown) {
 BOOST_AUTO_TEST_CASE(a_profile_is_durable_when_that_is_answered) {
   auto from = come(phone);
   holds_commits = true;
-  auto number = say(from, phone, wire::set_profile{{"Ada L."}});
+  auto number = say(from, phone, wire::set_profile{"Ada L."});
   BOOST_TEST((!answers.contains({from, number})));
   step(committed{held, ec::none});
   BOOST_TEST((answers.contains({from, number})));
@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(who_is_blocked_sees_the_profile_as_any_second_account_would
   BOOST_REQUIRE(disk.write({&what, 1}).ok());
   restart();
   auto from = come(phone);
-  ask(from, wire::set_profile{{"Ada L.", "pic"}});
+  ask(from, wire::set_profile{"Ada L.", "pic"});
   auto seen = std::get<wire::user_profile>(bob_asks(wire::ask_profile{"ada"}));
   BOOST_TEST(seen.name == "ada");
   BOOST_TEST(seen.shown.display_name == "Ada L.");

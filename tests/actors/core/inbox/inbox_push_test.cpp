@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(only_a_plain_text_is_shown_and_only_if_app_and_device_allow
   BOOST_TEST((cut.size() == 254u && is_utf8(cut)));
   for (auto token :
        {wire::set_push{"plain", "0a1b"}, {.app = "ios", .token = "0a1b", .hide_text = true}}) {
-    token.words.message = "Neu";
+    token.words = wire::push_words{.message = "Neu"};
     asks(phone, token);
     bob_writes("secret");
     BOOST_TEST(answer().text == "Bob B.: Neu");

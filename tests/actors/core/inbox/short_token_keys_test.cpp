@@ -42,4 +42,16 @@ BOOST_FIXTURE_TEST_CASE(an_older_node_accepts_what_is_signed_beside_it, two_inca
   BOOST_TEST(accepts(core::token_keys::none(), original));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_token_names_its_issuer, two_incarnations) {
+  std::vector<std::string> tokens;
+  for (uint64_t issuer = 0; issuer < 3; ++issuer) {
+    core::short_token_claim claim{{7}, 100'000'000, issuer};
+    BOOST_TEST(prepare_short_token(account, claim) == (issuer != 0));
+    BOOST_TEST(!prepare_short_token(account, claim));
+    tokens.push_back(sign_short_token(original, account, claim));
+  }
+  for (uint64_t issuer = 0; issuer < 3; ++issuer)
+    BOOST_TEST(read_short_token(original, account, tokens[issuer], 50).value().issuer == issuer);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

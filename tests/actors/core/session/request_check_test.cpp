@@ -210,12 +210,12 @@ BOOST_AUTO_TEST_CASE(nothing_is_kept_for_longer_than_a_century_but_for_ever) {
 BOOST_AUTO_TEST_CASE(a_profile_is_short_text) {
   std::string name(limits::display_name_bytes, 'x');
   std::string avatar(limits::avatar_bytes, 'x');
-  BOOST_TEST((checked(wire::set_profile{{name, avatar}}) == ec::none));
+  BOOST_TEST((checked(wire::set_profile{name, avatar}) == ec::none));
   BOOST_TEST((checked(wire::set_profile{}) == ec::none));
-  BOOST_TEST((checked(wire::set_profile{{name + "x"}}) == ec::too_large));
-  BOOST_TEST((checked(wire::set_profile{{name, avatar + "x"}}) == ec::too_large));
-  BOOST_TEST((checked(wire::set_profile{{"\xff"}}) == ec::bad_text));
-  BOOST_TEST((checked(wire::set_profile{{"x", "\xff"}}) == ec::bad_text));
+  BOOST_TEST((checked(wire::set_profile{name + "x"}) == ec::too_large));
+  BOOST_TEST((checked(wire::set_profile{name, avatar + "x"}) == ec::too_large));
+  BOOST_TEST((checked(wire::set_profile{"\xff"}) == ec::bad_text));
+  BOOST_TEST((checked(wire::set_profile{"x", "\xff"}) == ec::bad_text));
   BOOST_TEST((checked(wire::ask_profile{"no name"}) == ec::bad_name));
 }
 

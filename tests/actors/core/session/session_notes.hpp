@@ -26,6 +26,10 @@ struct session_notes final : core::session_host {
     return clock;
   }
 
+  time_us wall_time() const override {
+    return clock.count();
+  }
+
   void write(std::string_view bytes) override {
     written += bytes;
   }

@@ -71,7 +71,7 @@ void add_rights(node_session& node, wire::rights all, exported_policy& out) {
 /// Returns a line for the summary if the app has settings, which belong into its setup file.
 std::string app_settings_left_out(node_session& node) try {
   auto x = node.ask<wire::app_settings>(wire::ask_settings{});
-  auto has_any = x.registration != wire::registration::open || !x.directory.empty()
+  auto has_any = x.registration != wire::registration::local || !x.directory.empty()
                  || !x.room_type.empty() || x.presence != wire::visibility::contacts || x.search;
   for (uint8_t i = 0; i < wire::word_actions && !has_any; ++i)
     has_any = !node.ask<wire::listed_words>(wire::ask_app_words{static_cast<wire::word_action>(i)})

@@ -117,14 +117,14 @@ BOOST_FIXTURE_TEST_CASE(a_change_is_pushed_once_its_shard_answers_again, with_bo
 BOOST_FIXTURE_TEST_CASE(only_a_durable_change_of_the_profile_is_announced, with_bob) {
   inbox->follow_format(record::format_with_profile_changes);
   holds_commits = true;
-  say(from, phone, wire::set_profile{{"Ada L.", ""}});
+  say(from, phone, wire::set_profile{"Ada L.", ""});
   BOOST_TEST(announcements == 0U);
   holds_commits = false;
   step(committed{held, ec::none});
   BOOST_TEST(announcements == size_t{shard_count});
   restart();
   inbox->follow_format(record::format_with_profile_changes);
-  ask(come(laptop), wire::set_profile{{"Ada L.", ""}});
+  ask(come(laptop), wire::set_profile{"Ada L.", ""});
   BOOST_TEST(announcements == size_t{shard_count});
 }
 
