@@ -109,7 +109,10 @@ core::web_rules rules_at(const std::string& host, uint16_t port, const node_opti
 
 /// Loopback says nothing about the callers of such a node.
 bool is_exposed(const node_options& options) {
-  return !options.trusted_proxies.empty() || !options.web_host.empty()
+  auto advertised = http_transfer::parse(options.advertise_web);
+  auto has_public_url =
+    !options.advertise_web.empty() && !(advertised && is_loopback(advertised->host));
+  return has_public_url || !options.trusted_proxies.empty() || !options.web_host.empty()
          || !options.web_origins.empty() || options.tls.enabled();
 }
 

@@ -736,7 +736,7 @@ enum WordAction {
 }
 
 enum Registration {
-  # Who may create an account with a name and a password.
+  # The callers who may create an account with a name and a password.
   local @0;
   # The default: only direct callers on loopback, at a node without options for a proxy, an origin
   # or TLS.
@@ -820,7 +820,7 @@ struct RightsProfile {
 struct AppSettings {
   # The settings of the whole app.
   registration @0 :Registration;
-  # Who may create an account with a name and a password.
+  # The callers who may create an account with a name and a password.
   directory @1 :Text $sparse $optional;
   # The directory of new users and rooms outside of tenants. Users who register get none.
   roomType @2 :Text $sparse $optional;
@@ -1361,7 +1361,7 @@ struct ClientFrame $variant("body") $otherwise("unknown") {
   struct PutSettings {
     # Omitted settings stay as they are.
     registration @0 :Registration $clearable;
-    # Who may create an account with a name and a password.
+    # The callers who may create an account with a name and a password.
     directory @1 :Text $clearable;
     # The directory of new users and rooms outside of tenants. An empty text removes it.
     roomType @2 :Text $clearable;

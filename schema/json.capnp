@@ -519,6 +519,8 @@ struct Problem {
   # The fields that a PATCH request had changed before the refusal.
   stopped @7 :Bool $optional;
   # A reader has stopped the growing message. The writer gets this field with the code `conflict`.
+  room @8 :Id $optional;
+  # With status 412: the room that exists.
 }
 
 struct Limits {

@@ -63,6 +63,9 @@ std::string check_issuer_options(const issuer_options& x) {
       && (x.rules.issuer.empty() || (x.rules.audience.empty() && x.rules.parties.empty())))
     return "--jwt-jwks needs --jwt-issuer and --jwt-audience or --jwt-party, because providers sign "
            "for many apps with the same keys";
+  if (x.rules.audience == "account" && x.rules.parties.empty())
+    return "--jwt-audience account needs --jwt-party, because all clients of a Keycloak realm have "
+           "that audience";
   if (!x.rules.parties.empty() && !x.is_given())
     return "--jwt-party needs --jwt-jwks or --jwt-key";
   if (std::ranges::any_of(x.rules.parties, &std::string::empty))

@@ -19,5 +19,6 @@ schema_tests(sanitized_)
 
 parley_test_program(json_tests LIBS parley_mail parley_json CapnProto::capnp
   DEFINES RECORDED="${CMAKE_CURRENT_SOURCE_DIR}/recorded")
+target_include_directories(json_tests PRIVATE ${CMAKE_BINARY_DIR})
 parley_test(json_test json*_test.cpp samples.cpp)
 parley_test(recorded_test recorded_test.cpp)

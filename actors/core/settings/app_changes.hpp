@@ -5,7 +5,7 @@
 
 namespace parley::core {
 
-/// Replaces the app's settings. Returns `unchanged`, or `no_request` if the room type is unknown.
+/// Sets the given settings. Returns `unchanged`, or `no_request` if the room type is unknown.
 ec apply(const wire::put_settings& x, cluster_settings& to);
 
 /// Returns the settings as backends see them. The result points into `x`.

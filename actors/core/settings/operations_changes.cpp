@@ -64,6 +64,7 @@ facts describe_schedule(const backup_plan& x) {
           {"every", std::chrono::microseconds{std::chrono::seconds{x.every}}},
           {"continuous", x.continuous},
           {"keep", x.keep},
+          {"allow-missing-files", x.allow_missing_files},
           {"rate", fact::bytes{x.rate}}};
 }
 

@@ -189,7 +189,6 @@ bool flag_in(const facts& in, std::string_view name) {
   return flag != nullptr && *flag;
 }
 
-/// A schedule replaces the whole of the one before.
 bool has_cancelled(const admin::reply_body& x) {
   auto found = std::get_if<facts>(&x);
   return found != nullptr && flag_in(*found, "cancelled");

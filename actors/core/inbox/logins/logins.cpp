@@ -203,8 +203,8 @@ void logins::come_back(const waiting_request& x, record::device& known,
   auto has_new_token = !is_quiet(x) && !std::exchange(known.ended_token_key, {}).empty();
   auto has_new_grant = !by_own_token && devices_.note_short_token(known, *x.from);
   if (known_devices::describe(known, body, by_own_token && !is_quiet(x)) || moved || has_new_token
-      || has_new_grant)
-    io_.commit(state_.account_row(), [] {});
+      || has_new_grant) // On a full disk the device must still log in, also to log out.
+    io_.write_droppable(state_.account_row());
   let_in(x, known, token_hash, {});
 }
 
