@@ -132,11 +132,13 @@ bool case_commands::is_kept(const record::report_case& x) const noexcept {
 void case_commands::carry_out(const decide_case& x, const conclusion& then) {
   auto decide_and_recall = [this, x, then](const std::vector<seq_t>& recalled) {
     cases_.find(x.seq, [this, x, then, recalled](record::report_case found) {
+      log_.use_reserve(true); // A decision may shut somebody out.
       auto before = found.version;
       auto code = is_kept(found) ? apply(found, x) : ec::no_request;
       if (found.version != before && !recalled.empty())
         order_wipe(room_, log_, {.by = std::string{service_name}, .seqs = recalled});
       then(code, found);
+      log_.use_reserve(false);
     });
   };
   if (x.decision != record::case_decision::erased)
