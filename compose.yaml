@@ -7,5 +7,7 @@ services:
       context: .
       args:
         BASE: ${PARLEY_BASE_IMAGE:-debian:12}
+  setup:
+    extends: {file: packaging/compose.yaml, service: setup}
 volumes:
   data:

@@ -98,13 +98,13 @@ LD_LIBRARY_PATH=/usr/lib/parleyd-clients ./bot &
 parley --user bob listen --count 1 --seconds 30 | grep 'ada: hello'
 kill $!
 
-echo '== A purge deletes the data, unless the answer is no'
-echo 'parleyd parleyd/purge-data boolean false' | debconf-set-selections
+echo '== A purge keeps the data, unless the answer is yes'
 apt purge parleyd
 [ -d /var/lib/parley/rocksdb ]
 rm -r /etc/parley /var/lib/parley
 apt install ./parleyd_*.deb
 [ -d /var/lib/parley/rocksdb ]
+echo 'parleyd parleyd/purge-data boolean true' | debconf-set-selections
 apt purge parleyd parleyd-clients libparley-client-dev
 [ -z "$(find /etc /usr /var/lib -name '*parley*' | tee -a /dev/stderr)" ]
 echo 'packages: passed'

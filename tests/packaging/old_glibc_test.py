@@ -87,9 +87,9 @@ class OldGlibc(unittest.TestCase):
 
     def test_a_client_resolves_a_name_and_trusts_the_systems_authorities(self) -> None:
         self.start("--tls-cert", "test.pem", "--tls-key", "test.key")
-        subprocess.run([self.programs / "parley", "--connect", "dns.test:7710", "--tls",
-                        "--user", "ada", "register"],
-                       env=os.environ | {"PARLEY_PASSWORD": "correct horse"}, check=True)
+        subprocess.run([self.programs / "parley", "--connect", "dns.test:7710", "--tls", "--user",
+                        "service", "--token-file", "parley-data/service.token", "import", "ada"],
+                       check=True)
 
 
 if __name__ == "__main__":
