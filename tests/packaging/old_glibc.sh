@@ -1,6 +1,6 @@
 #!/bin/sh
-# Tries the tarball, the wheel and the npm package on a system whose only C library is glibc 2.34, as
-# in RHEL 9. That system consists of conda-forge's packages. Needs root and micromamba.
+# Tries the tarball, the wheel and the npm package on a system whose only C library is glibc 2.28, as
+# in RHEL 8. That system consists of conda-forge's packages. Needs root and micromamba.
 #
 #   tests/packaging/old_glibc.sh build-release
 set -eu
@@ -12,9 +12,9 @@ if [ "$(uname -m)" != x86_64 ]; then
 fi
 command -v micromamba >/dev/null || { echo "old_glibc: install micromamba" >&2 && exit 1; }
 
-tools=$PWD/build-roots/glibc-2.34
+tools=$PWD/build-roots/glibc-2.28
 [ -d "$tools" ] || micromamba create --yes --quiet --prefix "$tools" --override-channels \
-  --channel conda-forge sysroot_linux-64=2.34 bash coreutils nodejs=26 openssl python=3.14
+  --channel conda-forge sysroot_linux-64=2.28 bash coreutils nodejs=26 openssl python=3.14
 ln -sf bash "$tools/bin/sh"
 root=$(mktemp -d)
 trap 'rm -rf --one-file-system "$root"' EXIT

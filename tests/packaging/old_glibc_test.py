@@ -73,7 +73,7 @@ class OldGlibc(unittest.TestCase):
         return node
 
     def test_the_node_uses_its_own_c_library_here(self) -> None:
-        self.assertEqual(os.confstr("CS_GNU_LIBC_VERSION"), "glibc 2.34")
+        self.assertEqual(os.confstr("CS_GNU_LIBC_VERSION"), "glibc 2.28")
         self.assertIn("/lib/glibc/libc.so", Path(f"/proc/{self.start().pid}/maps").read_text())
 
     def test_the_node_calls_a_host_by_its_name_and_trusts_the_systems_authorities(self) -> None:
