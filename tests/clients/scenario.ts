@@ -20,7 +20,7 @@ export interface Stage {
   /** Returns another program of ada, with a proxy and a store of its own. It is not open yet. */
   another: () => Promise<Client>;
   /** Creates an app's backend, from which the next `open` of this program gets short tokens. */
-  addBackend: (client: Client) => Promise<{ backend: Backend; tokens: TokenBackend }>;
+  addBackend: (client: Client) => Promise<{ backend: Backend; tokens: TokenBackend; service: string }>;
 }
 
 export interface Scenario {
@@ -54,12 +54,13 @@ export async function play(scenario: Scenario, shared: Node, adapters: Adapters)
   };
   const backends: TokenBackend[] = [];
   const addBackend = async (client: Client) => {
-    const backend = new Backend(node.url, await node.addKey(`app${++services}`, "users", "act", "configure"));
+    const service = `app${++services}`;
+    const backend = new Backend(node.url, await node.addKey(service, "users", "act", "configure"));
     const issue = (device: string) => backend.issueToken(`@${user.name}`, { device });
     const tokens = await new TokenBackend(issue, client.proxy).start();
     backends.push(tokens);
     client.opening.tokens = tokens.url;
-    return { backend, tokens };
+    return { backend, tokens, service };
   };
   let passed = false;
   try {

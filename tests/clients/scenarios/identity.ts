@@ -57,6 +57,58 @@ export const identity: Scenario[] = [{
     assert.ok(!ada.lines.some(x => x.state?.name === "refused"));
   },
 }, {
+  rule: "C3", claim: "a login that ends with its API key is renewed, and keeps the cache and the outbox",
+  needs: "store",
+  async run(stage) {
+    const { bob, node, another, addBackend } = stage;
+    const phone = await another();
+    const { proxy } = phone;
+    const { tokens: next } = await addBackend(phone);
+    const { tokens, service } = await addBackend(phone);
+    await phone.open();
+    await phone.online();
+    const cached = phone.has("cache") && await roomWithPins({ ...stage, ada: phone });
+    if (cached)
+      await phone.call("close_window", { to: cached.room });
+    const lost = proxy.hold("> send");
+    await phone.queue(bob, "before");
+    await lost.count(1);
+    tokens.issue = () => Promise.reject(new Error("the backend has no key"));
+    await node.parleyctl("key", "remove", service, "test");
+    await proxy.seen("< error", 1, x => x.value.still_logged_in);
+    lost.drop();
+    await phone.queue(bob, "meanwhile");
+    if (cached)
+      proxy.refuse("> history", refusal("retry", 60_000));
+    tokens.issue = next.issue;
+    await becomes(() => bob.textsWith(phone), ["before", "meanwhile"]);
+    assert.ok(!phone.lines.some(x => x.state?.name === "refused"));
+    assert.equal(new Set(proxy.frames("< session").map(x => x.value.device)).size, 1);
+    if (cached) {
+      await phone.reopenOffline();
+      await phone.shows(cached.room, "stays", "needle");
+    }
+  },
+}, {
+  rule: "D4", claim: "a revoked device refuses new sends, and its next login delivers only the earlier ones",
+  needs: "store",
+  async run({ ada, proxy, bob }) {
+    const lost = proxy.hold("> send");
+    await ada.queue(bob, "before");
+    await lost.count(1);
+    const stopForging = proxy.rewrite("> login", login => login.jwt &&= "not.the.owner"); // `closing` may be lost.
+    await ada.user.revokeDevices();
+    await becomes(() => ada.state?.name, "refused");
+    const late = ada.begin(bob, "after");
+    assert.equal(await late.queued, false, "the message is queued");
+    await assert.rejects(late.done, { code: /^(revoked|wrong_credentials)$/ });
+    lost.drop();
+    stopForging();
+    await ada.online();
+    await ada.send(bob, "last");
+    assert.deepEqual(await bob.textsWith(ada), ["before", "last"]);
+  },
+}, {
   rule: "K7", claim: "a logout on another device leaves the cache", needs: "cache", shortTokens: true,
   async run(stage) {
     const { ada, proxy } = stage;
