@@ -78,6 +78,7 @@ function methodOf(route: Route): string {
   const body = requestBody?.content[json];
   const result = resultOf(route);
   const options = [takes("IdempotencyKey") ? "KeyedOptions" : takes("Range") ? "RangeOptions" : "CallOptions",
+    ...takes("IfNoneMatch") ? ["CreateOptions"] : [],
     ...queryOf(route)[0] ? [`api.${queryName(route)}`] : []].join(" & ");
   const signature = [
     ...parameters.filter(x => x.in === "path").map(x => `${x.name}: ${qualified(x.schema)},`),
@@ -97,7 +98,7 @@ function methodOf(route: Route): string {
 export const backendCalls = (path: string): string => [
   heading(path),
   'import { path, Transport } from "./transport.js";',
-  'import type { CallOptions, KeyedOptions, RangeOptions, Upload } from "./transport.js";',
+  'import type { CallOptions, CreateOptions, KeyedOptions, RangeOptions, Upload } from "./transport.js";',
   'import type * as api from "./types.js";\n',
   "/** Has a method for each route of docs/reference/routes.md. */",
   `export class Backend extends Transport {\n${read(path).routes.map(methodOf).join("\n")}}\n`,

@@ -6,7 +6,7 @@ import { compile, noTag, type Annotation, type Field, type Node, type Type } fro
 import { block, heading } from "./text.js";
 
 /** The names of `Notes` in codec/layout.ts. Only the members of a frame also keep `member`. */
-const jsonAnnotations = ["json", "required", "optional", "flat", "form", "shape", "words"];
+const jsonAnnotations = ["json", "required", "optional", "clearable", "flat", "form", "shape", "words"];
 
 const valueTypes: Partial<Record<Type["kind"], string>> =
   { Void: "null", Bool: "boolean", BigInt64: "bigint", BigUint64: "bigint", Text: "string", Data: "Uint8Array" };

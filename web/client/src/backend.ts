@@ -4,6 +4,7 @@ import type * as api from "./backend/types.js";
 
 export { Backend } from "./backend/calls.js";
 export {
-  BackendError, pages, type BackendOptions, type CallOptions, type KeyedOptions, type RangeOptions, type Upload,
+  BackendError, pages, type BackendOptions, type CallOptions, type CreateOptions, type KeyedOptions, type RangeOptions,
+  type Upload,
 } from "./backend/transport.js";
 export type { api };

@@ -55,6 +55,18 @@ suite("the backend client", () => node.remove(), () => {
       [["shop", "a", undefined], ["shop", "b", undefined], [ada.name, "c", { "+1": 1 }]]);
   });
 
+  it("puts a room with roles, and with createOnly leaves an existing one as it is", async () => {
+    const [ada, bob] = [await User.create(node), await User.create(node)];
+    const members = [{ user: ada.name, role: "admin" as const }, bob.name];
+    const { room } = await backend.putRoom("key:17", { title: "first", members }, { createOnly: true });
+    await assert.rejects(backend.putRoom("key:17", { title: "stale" }, { createOnly: true }),
+      (error: BackendError) => error.status === 412 && error.problem?.room === room);
+    assert.equal((await backend.getRoom(room)).title, "first");
+    assert.equal((await backend.putRoom("key:17", { title: "second" })).title, "second");
+    assert.deepEqual((await backend.listMembers(room)).members.filter(x => x.role === "admin").map(x => x.name),
+      [ada.name]);
+  });
+
   it("uploads and downloads bytes, and writes a stream as a growing message", async () => {
     const to = `@${(await User.create(node)).name}`;
     const { sha256, size } = await backend.uploadFile(new Uint8Array([0, 1, 255]));

@@ -21,7 +21,7 @@ import { connect } from "../src/node.js";
 import { openSocket } from "../src/wire/node_socket.js";
 import { everyRequest, password } from "./support/every_request.js";
 
-const start = () => new Node(["--search", "--search-prefixes", "--notices", "--user-rate", "0", "--web-origin", "*",
+const start = () => new Node(["--search", "--search-prefixes", "--notices", "--user-rate", "0",
   "--sealed", "--advertise-web", "none"]).start();
 const [node, twin] = await Promise.all([start(), start()]);
 

@@ -20,7 +20,8 @@ let rosters = 0;
 
 async function classOf(...members: api.RosterEntryInput[]) {
   const key = `key:${++rosters}`;
-  const set = (...members: api.RosterEntryInput[]) => backend.putRoster(key, { title: "7b", type: "class", members });
+  const set = (...members: api.RosterEntryInput[]) =>
+    backend.putRoom(key, { title: "7b", type: "class", members, exact_members: true });
   return { id: (await set(...members)).room, set };
 }
 

@@ -57,6 +57,18 @@ suite("push", () => node.remove(), () => {
       await becomes(() => ada.chat.badge(), 0);
     });
 
+    it(`an omitted option stays, and an empty one is cleared (${way})`, async () => {
+      const [ada, bob] = await two();
+      const subscription = service.subscribe();
+      for (const [options, text] of [[{ hide_text: true, words: { message: "Neu" } }, "Neu"], [{}, "Neu"],
+        [{ words: {} }, "New message"], [{ hide_text: false }, "lunch?"]] as const) {
+        await ada.chat.setPush({ app: "web", subscription, ...options });
+        const { seq } = await bob.chat.with(ada.name).send("lunch?");
+        assert.equal((await service.next(subscription)).text, text);
+        await ada.chat.with(bob.name).read(seq);
+      }
+    });
+
     it(`quiet hours make notifications silent (${way})`, async () => {
       const [ada, bob] = await two();
       const next = await subscribed(ada.chat);

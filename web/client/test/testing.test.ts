@@ -66,7 +66,7 @@ suite("the fixture", () => Promise.all([parley.close(), other.close(), rm(folder
     await parley.addUser("eve");
     await parley.backend.sendMessage(await parley.addRoom("later", ["eve"]), { text: "now" });
     assert.equal((await event).data.text, "now");
-    await (await parley.device("eve")).closeOwnAccount({});
+    await parley.backend.closeAccount("id:eve");
     await parley.waitForEvent("user.deleted", { user: "eve" });
   });
 

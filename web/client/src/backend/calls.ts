@@ -1,7 +1,7 @@
 // Generated from openapi.json by `npm run generate`. Do not edit.
 
 import { path, Transport } from "./transport.js";
-import type { CallOptions, KeyedOptions, RangeOptions, Upload } from "./transport.js";
+import type { CallOptions, CreateOptions, KeyedOptions, RangeOptions, Upload } from "./transport.js";
 import type * as api from "./types.js";
 
 /** Has a method for each route of docs/reference/routes.md. */
@@ -591,9 +591,9 @@ export class Backend extends Transport {
     });
   }
 
-  /** Creates the managed room with the app's key, unless it exists. */
+  /** Creates the managed room with the app's key, or updates the given fields. */
   async putRoom(
-    room: string, body: api.PutRoomBody, options?: CallOptions,
+    room: string, body: api.PutRoomBody, options?: CallOptions & CreateOptions,
   ): Promise<api.Room> {
     return this.call({
       method: "PUT", path: path`/v1/rooms/${room}`, json: body, options,
@@ -777,15 +777,6 @@ export class Backend extends Transport {
   ): Promise<api.Session> {
     return this.call({
       method: "POST", path: path`/v1/users/${name}/sessions`, json: body, options,
-    });
-  }
-
-  /** Creates the managed room with the app's key, or updates the given settings. */
-  async upsertRoom(
-    room: string, body: api.UpsertRoomBody, options?: CallOptions,
-  ): Promise<api.Room> {
-    return this.call({
-      method: "PUT", path: path`/v1/rooms/${room}/settings`, json: body, options,
     });
   }
 
@@ -1124,7 +1115,7 @@ export class Backend extends Transport {
     });
   }
 
-  /** Replaces the quotas of a tenant. */
+  /** Changes the given quotas of a tenant. */
   async putQuotas(
     tenant: string, body: api.PutQuotasBody, options?: CallOptions,
   ): Promise<api.Tenant> {
@@ -1229,15 +1220,6 @@ export class Backend extends Transport {
   ): Promise<api.RightsSettings> {
     return this.call({
       method: "GET", path: path`/v1/rights`, options,
-    });
-  }
-
-  /** Makes a managed room equal to a roster, and creates it if the path has its key. */
-  async putRoster(
-    room: string, body: api.PutRosterBody, options?: CallOptions,
-  ): Promise<api.Room> {
-    return this.call({
-      method: "PUT", path: path`/v1/rooms/${room}/roster`, json: body, options,
     });
   }
 

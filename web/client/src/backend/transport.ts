@@ -32,6 +32,11 @@ export interface RangeOptions extends CallOptions {
   range?: string;
 }
 
+export interface CreateOptions extends CallOptions {
+  /** If the room exists, nothing changes. The call rejects with the status 412, and `problem.room` has its id. */
+  createOnly?: boolean;
+}
+
 /** A stream is sent once, also with an idempotency key. */
 export type Upload = string | Uint8Array | ArrayBuffer | Blob | ReadableStream<Uint8Array>;
 
@@ -39,7 +44,7 @@ interface Call {
   method: string;
   path: string;
   /** Those that are no `CallOptions` make the query. */
-  options?: KeyedOptions & RangeOptions;
+  options?: KeyedOptions & RangeOptions & CreateOptions;
   json?: object;
   bytes?: Upload;
   /** The route honours an idempotency key. */
@@ -105,7 +110,7 @@ export class Transport {
 
   protected async call<T>(call: Call): Promise<T> {
     const { method, json, bytes, keyed } = call;
-    const { as, tenant, signal, range, idempotencyKey = keyed && randomId() + randomId(), ...fields } =
+    const { as, tenant, signal, range, createOnly, idempotencyKey = keyed && randomId() + randomId(), ...fields } =
       call.options ?? {};
     if (tenant !== undefined && !tenant) // The call would reach what belongs to no tenant.
       throw new ParleyError("malformed", `${JSON.stringify(tenant)} cannot be the name of a tenant`);
@@ -113,7 +118,7 @@ export class Transport {
       .map(([name, value]) => `${name}=${inQuery(value!)}`).join("&");
     const headers = new Headers(Object.entries({
       Authorization: this.#key && `Bearer ${this.#key}`, "Parley-As": as, "Idempotency-Key": idempotencyKey,
-      "Parley-Tenant": tenant && encodeURIComponent(tenant),
+      "Parley-Tenant": tenant && encodeURIComponent(tenant), "If-None-Match": createOnly && "*",
       Range: range, "Content-Type": json ? "application/json" : bytes && "application/octet-stream",
     }).filter((header): header is [string, string] => !!header[1]));
     const init = { method, headers, body: json ? JSON.stringify(json) : bytes, duplex: "half" } as RequestInit;

@@ -448,6 +448,9 @@ export type MarkReadBody = {
   seq: number;
 };
 
+/** A user, alone or with a role. */
+export type MemberInput = string | RosterEntryInput;
+
 /** One page of the messages of a conversation, oldest first. */
 export type MessagesPage = {
   conversation: Id;
@@ -478,6 +481,8 @@ export type Problem = {
   done?: string[];
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
+  /** With status 412: the room that exists. */
+  room?: Id;
 };
 
 /** Confirms batches of a feed, and leases the next ones. */
@@ -504,9 +509,9 @@ export type PulledFeed = {
   conflicts: string[];
 };
 
-/** Replaces the quotas of a tenant. */
+/** Changes the given quotas of a tenant. */
 export type PutQuotasBody = {
-  /** The greatest number of users. Without it, or with 0, there is no limit. */
+  /** The greatest number of users. 0 removes a quota, and an omitted quota stays. */
   max_users?: number;
   /** The greatest size of all files together. */
   max_file_bytes?: number;
@@ -522,32 +527,53 @@ export type PutRightsProfileBody = {
   deny?: string[];
 };
 
-/** Creates the managed room with the app's key, unless it exists. */
+/** Creates the managed room with the app's key, or updates the given fields. */
 export type PutRoomBody = {
-  title: string;
-  /** The names of the users to add. The creator is a member too, unless the room is managed. */
-  members?: string[];
-  access?: Access;
-  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
-  live?: boolean;
+  /**
+   * The users to add, each as a name or with a role. Those who have left or were removed stay out, unless the list is
+   * exact.
+   */
+  members?: MemberInput[];
+  /** The list has all members. Others are removed, except outsiders, and invitations are withdrawn. */
+  exact_members?: boolean;
+  /** The name of the room's type. Only backends give one. */
+  type?: string;
+  title?: string;
+  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
+  directory?: string;
   history?: HistoryAccess;
+  /** A text that all members see. An empty text removes the announcement. */
+  announcement?: string;
+  /** In a quiet room only admins may write. */
+  quiet?: boolean;
+  /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
+  keep?: RetentionInput;
+  /** The lowest role that may invite. */
+  inviters?: Role;
+  /** The number of seconds that a member must wait between two messages. */
+  slow?: number;
+  /** The number of seconds that a new member must wait before writing. */
+  newcomers?: number;
+  /** Every member may send with `mention_all`, and not only admins. */
+  members_mention_all?: boolean;
   /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
   data?: AppData;
   /** The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API key. */
   tags?: string[];
-  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
-  directory?: string;
+  /** Any member may seal the managed room. This field needs an API key. */
+  sealable?: boolean;
+  /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+  picture?: Base64;
+  access?: Access;
+  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
+  live?: boolean;
+  /** The room is sealed from its first message. It cannot be live or have shared history. */
+  sealed?: boolean;
   /**
    * The node refuses the room with `blocked` if one of its members has blocked another. The room may then have up to 8
    * members. This field needs an API key.
    */
   unless_blocked?: boolean;
-  /** Any member may seal the managed room. This field needs an API key. */
-  sealable?: boolean;
-  /** The room is sealed from its first message. It cannot be live or have shared history. */
-  sealed?: boolean;
-  /** The name of the room's type. Only backends give one. */
-  type?: string;
 };
 
 /** Creates or replaces a room type. */
@@ -572,27 +598,13 @@ export type PutRoomTypeBody = {
   preset?: string;
 };
 
-/** Makes a managed room equal to a roster, and creates it if the path has its key. */
-export type PutRosterBody = {
-  title: string;
-  /** All members. Other members are removed, except outsiders. */
-  members: RosterEntryInput[];
-  /** The name of the room's type. Without it the room has none. */
-  type?: string;
-  access?: Access;
-  tags?: string[];
-  /** The room's whole data. */
-  data?: AppData;
-  directory?: string;
-};
-
 /** Changes the given settings of the whole app. */
 export type PutSettingsBody = {
-  /** With `closed`, only backends, operators and JWTs create accounts. */
+  /** The callers who may create an account with a name and a password. */
   registration?: Registration;
-  /** The directory of new users and rooms outside of tenants. Users who register get none. */
+  /** The directory of new users and rooms outside of tenants. An empty text removes it. */
   directory?: string;
-  /** The type of new rooms that are created without one. */
+  /** The type of new rooms that are created without one. An empty text removes it. */
   room_type?: string;
   /** The visibility of new users' presence, until they change it. */
   presence?: Visibility;
@@ -602,13 +614,11 @@ export type PutSettingsBody = {
 
 /** Creates, suspends or resumes a tenant. */
 export type PutTenantBody = {
-  /** The tenant's users and bound keys are disconnected, and cannot log in. */
-  suspended?: boolean;
   /**
-   * Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A request without it cancels
-   * that.
+   * The tenant's users and bound keys are disconnected, and cannot log in. Without this field the tenant stays as it
+   * is.
    */
-  delete_after_days?: number;
+  suspended?: boolean;
 };
 
 /** Creates an account without a password, or changes the given fields. */
@@ -642,6 +652,8 @@ export type PutUserBody = {
   rights?: string;
   /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
   moderator?: boolean;
+  /** The app takes over a self-registered account. That ends its password and logs out its devices. */
+  adopt?: boolean;
 };
 
 /** Creates an account. */
@@ -867,7 +879,10 @@ export type SetPushBody = {
   subscription?: PushSubscriptionInput;
   /** The token is a PushKit token. It gets only calls, and the device keeps its other token. */
   voip?: boolean;
-  /** Notifications to this device never contain the text of a message, even if the push app allows that. */
+  /**
+   * Notifications to this device never contain the text of a message, even if the push app allows that. If this or a
+   * later field is omitted, the device keeps its value.
+   */
   hide_text?: boolean;
   /** FCM sends data messages to this Android device, and the app shows the notifications itself. */
   data_only?: boolean;
@@ -923,45 +938,6 @@ export type Upload = {
   sha256: Bytes;
   /** The size of the file in bytes. */
   size: number;
-};
-
-/** Creates the managed room with the app's key, or updates the given settings. */
-export type UpsertRoomBody = {
-  /** The names of the users to add. The creator is a member too, unless the room is managed. */
-  members?: string[];
-  /** The name of the room's type. Only backends give one. */
-  type?: string;
-  title?: string;
-  /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
-  directory?: string;
-  history?: HistoryAccess;
-  /** A text that all members see. An empty text removes the announcement. */
-  announcement?: string;
-  /** In a quiet room only admins may write. */
-  quiet?: boolean;
-  /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
-  keep?: RetentionInput;
-  /** The lowest role that may invite. */
-  inviters?: Role;
-  /** The number of seconds that a member must wait between two messages. */
-  slow?: number;
-  /** The number of seconds that a new member must wait before writing. */
-  newcomers?: number;
-  /** Every member may send with `mention_all`, and not only admins. */
-  members_mention_all?: boolean;
-  /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
-  data?: AppData;
-  /** The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API key. */
-  tags?: string[];
-  /** Any member may seal the managed room. This field needs an API key. */
-  sealable?: boolean;
-  /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
-  picture?: Base64;
-  access?: Access;
-  /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
-  live?: boolean;
-  /** The room is sealed from its first message. It cannot be live or have shared history. */
-  sealed?: boolean;
 };
 
 /** Replaces your vote in a poll. */

@@ -26,6 +26,10 @@ const shape = (x: FieldReader, type: Struct, notes = type.notes.$) =>
 
 const jsonName = ({ notes }: Struct, name: string) => notes[name]?.json ?? name;
 
+/** The wire cannot tell such a value from an omitted one. A pointer can be null. */
+const isDefault = (value: unknown, type: Type) =>
+  typeof type === "object" && "names" in type ? value === type.names[0] : [false, 0, 0n].includes(value as 0);
+
 /** A shape takes the place of the union. */
 function struct(x: FieldReader, type: Struct): object {
   const result: Record<string, unknown> = {};
@@ -37,6 +41,10 @@ function struct(x: FieldReader, type: Struct): object {
     else if (jsonName(type, name))
       result[name] = field(x, jsonName(type, name), fieldType, type.notes[name]);
   }
+  const clear = type.fields()
+    .flatMap(([name, fieldType]) => type.notes[name]?.clearable && isDefault(result[name], fieldType) ? name : []);
+  if (clear[0])
+    result.clear = clear;
   return { ...result, ...members.length && !type.notes.$?.shape ? union(x, type, members) : shape(x, type) };
 }
 
@@ -50,10 +58,11 @@ function union(x: FieldReader, type: Struct, members: Field[]): object {
     : [jsonName(type, member), (name: string) => ({ [member]: field(x, name, memberType, type.notes[member]) })])));
 }
 
-function field(x: FieldReader, name: string, type: Type, { required, optional, flat, form }: Notes = {}): unknown {
+function field(x: FieldReader, name: string, type: Type, notes: Notes = {}): unknown {
+  const { required, optional, clearable, flat, form } = notes;
   if (required)
     x.need(name);
-  if (optional && !x.has(name))
+  if ((optional ?? clearable) && !x.has(name))
     return undefined;
   return flat ? struct(x, type as Struct) : form ? forms[form]!(x, name) : value(x, name, type);
 }

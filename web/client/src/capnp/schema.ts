@@ -60,17 +60,18 @@ export interface ClientFrame {
   keep_file?: ClientFrame_KeepFile; change_contact?: ClientFrame_ChangeContact; contacts?: ClientFrame_ContactsRequest;
   set_presence?: ClientFrame_SetPresence; ask_presence?: ClientFrame_PresenceRequest;
   change_conversation?: ClientFrame_ChangeConversation; readers?: ClientFrame_ReadersRequest; devices?: null;
-  revoke?: ClientFrame_Revoke; set_profile?: Profile; profile?: string; online_times?: ClientFrame_OnlineTimesRequest;
-  search?: ClientFrame_SearchRequest; broadcast?: ClientFrame_Broadcast; notices?: ClientFrame_NoticesRequest;
-  confirm_notices?: ClientFrame_ConfirmNotices; prove?: ClientFrame_Prove; quiet_login?: ClientFrame_Login;
-  ticket_login?: ClientFrame_Ticket; act_for?: string; accounts?: ClientFrame_Page; rooms?: ClientFrame_Page;
-  close_account?: string; get_avatar?: ClientFrame_GetAvatar; set_privacy?: ClientFrame_SetPrivacy; privacy?: null;
-  expel?: ClientFrame_Expel; enter?: ClientFrame_Enter; links?: ClientFrame_LinksRequest;
-  room_log?: ClientFrame_RoomLogRequest; invitations?: ClientFrame_Page; report?: ClientFrame_Report; reports?: null;
-  grow?: ClientFrame_Grow; growing?: ClientFrame_GrowingRequest; resolve?: string; get_room?: Id;
-  put_user?: ClientFrame_PutUser; issue_token?: ClientFrame_IssueToken; people?: ClientFrame_PeopleRequest;
-  find_people?: ClientFrame_DirectoryRequest; find_rooms?: ClientFrame_DirectoryRequest;
-  blocks?: ClientFrame_BlocksRequest; stop_growing?: ClientFrame_GrowingRequest; import_batch?: ClientFrame_ImportBatch;
+  revoke?: ClientFrame_Revoke; set_profile?: ClientFrame_SetProfile; profile?: string;
+  online_times?: ClientFrame_OnlineTimesRequest; search?: ClientFrame_SearchRequest; broadcast?: ClientFrame_Broadcast;
+  notices?: ClientFrame_NoticesRequest; confirm_notices?: ClientFrame_ConfirmNotices; prove?: ClientFrame_Prove;
+  quiet_login?: ClientFrame_Login; ticket_login?: ClientFrame_Ticket; act_for?: string; accounts?: ClientFrame_Page;
+  rooms?: ClientFrame_Page; close_account?: string; get_avatar?: ClientFrame_GetAvatar;
+  set_privacy?: ClientFrame_SetPrivacy; privacy?: null; expel?: ClientFrame_Expel; enter?: ClientFrame_Enter;
+  links?: ClientFrame_LinksRequest; room_log?: ClientFrame_RoomLogRequest; invitations?: ClientFrame_Page;
+  report?: ClientFrame_Report; reports?: null; grow?: ClientFrame_Grow; growing?: ClientFrame_GrowingRequest;
+  resolve?: string; get_room?: Id; put_user?: ClientFrame_PutUser; issue_token?: ClientFrame_IssueToken;
+  people?: ClientFrame_PeopleRequest; find_people?: ClientFrame_DirectoryRequest;
+  find_rooms?: ClientFrame_DirectoryRequest; blocks?: ClientFrame_BlocksRequest;
+  stop_growing?: ClientFrame_GrowingRequest; import_batch?: ClientFrame_ImportBatch;
   export_page?: ClientFrame_ExportRequest; chats?: ClientFrame_Page; pull?: ClientFrame_Pull;
   settle?: ClientFrame_Settle; set_keys?: ClientFrame_SetKeys; keys?: ClientFrame_KeysRequest;
   commit?: ClientFrame_Commit; key_log?: ClientFrame_KeyLogRequest; pin?: ClientFrame_Pin;
@@ -96,8 +97,9 @@ export interface ClientFrame {
   cancel_tenant_deletion?: ClientFrame_TenantRequest; deactivate_user?: ClientFrame_DeactivationRequest;
   reactivate_user?: ClientFrame_ActivationRequest; audit_records?: ClientFrame_AuditRequest;
   watch?: ClientFrame_WatchRequest; unwatch?: ClientFrame_WatchRequest; browse_rooms?: ClientFrame_BrowseRooms;
-  issue_viewer_token?: ClientFrame_IssueViewerToken; clear_live?: ClientFrame_ClearLive; put_settings?: AppSettings;
-  settings?: null; put_app_words?: ClientFrame_PutAppWords; app_words?: ClientFrame_AppWordsRequest;
+  issue_viewer_token?: ClientFrame_IssueViewerToken; clear_live?: ClientFrame_ClearLive;
+  put_settings?: ClientFrame_PutSettings; settings?: null; put_app_words?: ClientFrame_PutAppWords;
+  app_words?: ClientFrame_AppWordsRequest;
 }
 export const ClientFrame: Struct<ClientFrame> =
   struct(2, 1, 4, () => [
@@ -116,7 +118,7 @@ export const ClientFrame: Struct<ClientFrame> =
     ["change_contact", ClientFrame_ChangeContact, 0, 29], ["contacts", ClientFrame_ContactsRequest, 0, 30],
     ["set_presence", ClientFrame_SetPresence, 0, 31], ["ask_presence", ClientFrame_PresenceRequest, 0, 32],
     ["change_conversation", ClientFrame_ChangeConversation, 0, 33], ["readers", ClientFrame_ReadersRequest, 0, 34],
-    ["devices", "Void", 0, 35], ["revoke", ClientFrame_Revoke, 0, 36], ["set_profile", Profile, 0, 37],
+    ["devices", "Void", 0, 35], ["revoke", ClientFrame_Revoke, 0, 36], ["set_profile", ClientFrame_SetProfile, 0, 37],
     ["profile", "Text", 0, 38], ["online_times", ClientFrame_OnlineTimesRequest, 0, 39],
     ["search", ClientFrame_SearchRequest, 0, 40], ["broadcast", ClientFrame_Broadcast, 0, 41],
     ["notices", ClientFrame_NoticesRequest, 0, 42], ["confirm_notices", ClientFrame_ConfirmNotices, 0, 43],
@@ -168,14 +170,14 @@ export const ClientFrame: Struct<ClientFrame> =
     ["reactivate_user", ClientFrame_ActivationRequest, 0, 135], ["audit_records", ClientFrame_AuditRequest, 0, 136],
     ["watch", ClientFrame_WatchRequest, 0, 137], ["unwatch", ClientFrame_WatchRequest, 0, 138],
     ["browse_rooms", ClientFrame_BrowseRooms, 0, 139], ["issue_viewer_token", ClientFrame_IssueViewerToken, 0, 140],
-    ["clear_live", ClientFrame_ClearLive, 0, 141], ["put_settings", AppSettings, 0, 142], ["settings", "Void", 0, 143],
-    ["put_app_words", ClientFrame_PutAppWords, 0, 144], ["app_words", ClientFrame_AppWordsRequest, 0, 145],
+    ["clear_live", ClientFrame_ClearLive, 0, 141], ["put_settings", ClientFrame_PutSettings, 0, 142],
+    ["settings", "Void", 0, 143], ["put_app_words", ClientFrame_PutAppWords, 0, 144],
+    ["app_words", ClientFrame_AppWordsRequest, 0, 145],
   ], {
     request_id: { member: "request", json: "id" }, none: { json: "" }, login: { shape: "Resume" },
     join: { member: "room" }, leave: { member: "room" }, typing: { member: "conversation" },
-    set_profile: { member: "shown" }, profile: { member: "name", form: "name" }, ticket_login: { json: "" },
-    act_for: { member: "name", form: "name" }, close_account: { member: "name", form: "name" },
-    resolve: { member: "text" }, get_room: { member: "room" },
+    profile: { member: "name", form: "name" }, ticket_login: { json: "" }, act_for: { member: "name", form: "name" },
+    close_account: { member: "name", form: "name" }, resolve: { member: "text" }, get_room: { member: "room" },
   });
 
 export interface ClientFrame_Ack {
@@ -1032,41 +1034,56 @@ export const ClientFrame_PutFile: Struct<ClientFrame_PutFile> =
   });
 
 export interface ClientFrame_PutQuotas {
-  tenant: string; max_users: bigint; max_file_bytes: bigint; max_messages_per_minute: number;
+  tenant: string; max_users: bigint; max_file_bytes: bigint; max_messages_per_minute: number; clear: string[];
 }
 export const ClientFrame_PutQuotas: Struct<ClientFrame_PutQuotas> =
-  struct(3, 1, 0, () => [
+  struct(3, 2, 0, () => [
     ["tenant", "Text", 0], ["max_users", "BigUint64", 0], ["max_file_bytes", "BigUint64", 1],
-    ["max_messages_per_minute", "Uint32", 4],
+    ["max_messages_per_minute", "Uint32", 4], ["clear", { list: "Text" }, 1],
   ], {
-    tenant: { required: true }, max_users: { optional: true }, max_file_bytes: { optional: true },
-    max_messages_per_minute: { optional: true },
+    tenant: { required: true }, max_users: { clearable: true }, max_file_bytes: { clearable: true },
+    max_messages_per_minute: { clearable: true }, clear: { json: "" },
+  });
+
+export interface ClientFrame_PutSettings {
+  registration: Registration; directory: string; room_type: string; presence: Visibility; search: boolean;
+  clear: string[];
+}
+export const ClientFrame_PutSettings: Struct<ClientFrame_PutSettings> =
+  struct(1, 3, 0, () => [
+    ["registration", Registration, 0], ["directory", "Text", 0], ["room_type", "Text", 1], ["presence", Visibility, 1],
+    ["search", "Bool", 32], ["clear", { list: "Text" }, 2],
+  ], {
+    registration: { clearable: true }, directory: { clearable: true }, room_type: { clearable: true },
+    presence: { clearable: true }, search: { clearable: true }, clear: { json: "" },
   });
 
 export interface ClientFrame_PutTenant {
-  tenant: string; suspended: boolean; delete_after_days: number;
+  tenant: string; suspended: boolean; delete_after_days: number; clear: string[];
 }
 export const ClientFrame_PutTenant: Struct<ClientFrame_PutTenant> =
-  struct(1, 1, 0, () => [
-    ["tenant", "Text", 0], ["suspended", "Bool", 0], ["delete_after_days", "Uint32", 1],
+  struct(1, 2, 0, () => [
+    ["tenant", "Text", 0], ["suspended", "Bool", 0], ["delete_after_days", "Uint32", 1], ["clear", { list: "Text" }, 1],
   ], {
-    tenant: { required: true }, delete_after_days: { optional: true, form: "positive" },
+    tenant: { required: true }, suspended: { clearable: true }, delete_after_days: { json: "" }, clear: { json: "" },
   });
 
 export interface ClientFrame_PutUser {
   name: string; id: string; profile: Profile; locked: boolean; changes: ClientFrame_PutUser_Changes; confined: boolean;
   directory: string; data: string; locked_until: bigint; rights: string; moderator: boolean; avatar_from_user: boolean;
+  adopt: boolean;
 }
 export const ClientFrame_PutUser: Struct<ClientFrame_PutUser> =
   struct(2, 7, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0],
     ["changes", ClientFrame_PutUser_Changes, 3], ["confined", "Bool", 1], ["directory", "Text", 4], ["data", "Text", 5],
     ["locked_until", "BigInt64", 1], ["rights", "Text", 6], ["moderator", "Bool", 2], ["avatar_from_user", "Bool", 3],
+    ["adopt", "Bool", 4],
   ], {
     name: { form: "name", optional: true }, id: { optional: true }, profile: { flat: true },
     confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
     locked_until: { optional: true, form: "end_of_mute" }, rights: { optional: true }, moderator: { optional: true },
-    avatar_from_user: { optional: true },
+    avatar_from_user: { optional: true }, adopt: { optional: true },
   });
 
 export interface ClientFrame_PutUser_Changes {
@@ -1352,19 +1369,29 @@ export const ClientFrame_SetPrivacy: Struct<ClientFrame_SetPrivacy> =
     ["listed", "Bool", 0, 4],
   ]);
 
+export interface ClientFrame_SetProfile {
+  display_name: string; avatar: string;
+}
+export const ClientFrame_SetProfile: Struct<ClientFrame_SetProfile> =
+  struct(0, 2, 0, () => [
+    ["display_name", "Text", 0], ["avatar", "Text", 1],
+  ], {
+    display_name: { clearable: true }, avatar: { clearable: true },
+  });
+
 export interface ClientFrame_SetPush {
   app: string; token: string; fid: string; subscription: ClientFrame_SetPush_Subscription; voip: boolean;
-  hide_text: boolean; data_only: boolean; words: ClientFrame_SetPush_Words; thread_mentions: boolean;
+  hide_text: boolean; data_only: boolean; words: ClientFrame_SetPush_Words; thread_mentions: boolean; clear: string[];
 }
 export const ClientFrame_SetPush: Struct<ClientFrame_SetPush> =
-  struct(1, 5, 0, () => [
+  struct(1, 6, 0, () => [
     ["app", "Text", 0], ["token", "Text", 1], ["fid", "Text", 2], ["subscription", ClientFrame_SetPush_Subscription, 3],
     ["voip", "Bool", 0], ["hide_text", "Bool", 1], ["data_only", "Bool", 2], ["words", ClientFrame_SetPush_Words, 4],
-    ["thread_mentions", "Bool", 3],
+    ["thread_mentions", "Bool", 3], ["clear", { list: "Text" }, 5],
   ], {
     app: { optional: true }, token: { optional: true }, fid: { optional: true }, subscription: { optional: true },
-    voip: { optional: true }, hide_text: { optional: true }, data_only: { optional: true }, words: { optional: true },
-    thread_mentions: { optional: true },
+    voip: { optional: true }, hide_text: { clearable: true }, data_only: { clearable: true },
+    words: { clearable: true }, thread_mentions: { clearable: true }, clear: { json: "" },
   });
 
 export interface ClientFrame_SetPush_Subscription {
@@ -1399,25 +1426,28 @@ export const ClientFrame_SetPush_Words: Struct<ClientFrame_SetPush_Words> =
 
 export interface ClientFrame_SetRoster {
   room: Id; title: string; members: ClientFrame_SetRoster_Entry[]; type: string; access: Access; tags: string[];
-  data: string; directory: string;
+  data: string; directory: string; add_only: boolean; clear: string[];
 }
 export const ClientFrame_SetRoster: Struct<ClientFrame_SetRoster> =
-  struct(1, 7, 0, () => [
+  struct(1, 8, 0, () => [
     ["room", Id, 0], ["title", "Text", 1], ["members", { list: ClientFrame_SetRoster_Entry }, 2], ["type", "Text", 3],
     ["access", Access, 0], ["tags", { list: "Text" }, 4], ["data", "Text", 5], ["directory", "Text", 6],
+    ["add_only", "Bool", 16], ["clear", { list: "Text" }, 7],
   ], {
-    title: { required: true }, members: { required: true }, type: { optional: true }, access: { optional: true },
-    tags: { optional: true }, data: { optional: true, form: "json" }, directory: { optional: true },
+    title: { clearable: true }, members: { required: true }, type: { clearable: true }, access: { clearable: true },
+    tags: { clearable: true }, data: { clearable: true, form: "json" }, directory: { clearable: true },
+    add_only: { optional: true }, clear: { json: "" },
   });
 
 export interface ClientFrame_SetRoster_Entry {
-  user: string; role: Role; app_role: string;
+  user: string; role: Role; app_role: string; clear: string[];
 }
 export const ClientFrame_SetRoster_Entry: Struct<ClientFrame_SetRoster_Entry> =
-  struct(1, 2, 0, () => [
-    ["user", "Text", 0], ["role", Role, 0], ["app_role", "Text", 1],
+  struct(1, 3, 0, () => [
+    ["user", "Text", 0], ["role", Role, 0], ["app_role", "Text", 1], ["clear", { list: "Text" }, 2],
   ], {
-    user: { required: true, form: "name" }, role: { optional: true }, app_role: { optional: true },
+    user: { required: true, form: "name" }, role: { clearable: true }, app_role: { clearable: true },
+    clear: { json: "" },
   });
 
 export interface ClientFrame_Settle {
@@ -1870,7 +1900,7 @@ export const Reason = { names: [
 export type Registration =
   typeof Registration.names[number] | "unknown";
 export const Registration = { names: [
-  "open", "closed",
+  "local", "closed", "open",
 ] } as const;
 
 export interface Retention {
@@ -2040,19 +2070,19 @@ export const ServerFrame_AccountsPage: Struct<ServerFrame_AccountsPage> =
 export interface ServerFrame_AccountsPage_Account {
   user: Id; name: string; service: boolean; created: bigint; last_seen: bigint; locked: boolean; id: string;
   confined: boolean; directory: string; locked_until: bigint; locked_by_app: boolean; tenant: string; rights: string;
-  deactivated: boolean; moderator: boolean;
+  deactivated: boolean; moderator: boolean; self_registered: boolean;
 }
 export const ServerFrame_AccountsPage_Account: Struct<ServerFrame_AccountsPage_Account> =
   struct(4, 6, 0, () => [
     ["user", Id, 0], ["name", "Text", 1], ["service", "Bool", 0], ["created", "BigInt64", 1],
     ["last_seen", "BigInt64", 2], ["locked", "Bool", 1], ["id", "Text", 2], ["confined", "Bool", 2],
     ["directory", "Text", 3], ["locked_until", "BigInt64", 3], ["locked_by_app", "Bool", 3], ["tenant", "Text", 4],
-    ["rights", "Text", 5], ["deactivated", "Bool", 4], ["moderator", "Bool", 5],
+    ["rights", "Text", 5], ["deactivated", "Bool", 4], ["moderator", "Bool", 5], ["self_registered", "Bool", 6],
   ], {
     $: { shape: "IdOfName" }, user: { json: "" }, id: { optional: true }, confined: { optional: true },
     directory: { optional: true }, locked_until: { optional: true, form: "end_of_mute" },
     locked_by_app: { optional: true }, tenant: { optional: true }, rights: { optional: true },
-    deactivated: { optional: true }, moderator: { optional: true },
+    deactivated: { optional: true }, moderator: { optional: true }, self_registered: { optional: true },
   });
 
 export interface ServerFrame_ActiveRooms {
@@ -3013,20 +3043,20 @@ export const ServerFrame_UsageFigures: Struct<ServerFrame_UsageFigures> =
 export interface ServerFrame_User {
   name: string; id: string; profile: Profile; locked: boolean; repeated: boolean; confined: boolean; directory: string;
   data: string; tenant: string; rights: string; locked_until: bigint; locked_by_app: boolean; max_users: bigint;
-  deactivated: boolean; moderator: boolean;
+  deactivated: boolean; moderator: boolean; self_registered: boolean;
 }
 export const ServerFrame_User: Struct<ServerFrame_User> =
   struct(3, 7, 0, () => [
     ["name", "Text", 0], ["id", "Text", 1], ["profile", Profile, 2], ["locked", "Bool", 0], ["repeated", "Bool", 1],
     ["confined", "Bool", 2], ["directory", "Text", 3], ["data", "Text", 4], ["tenant", "Text", 5],
     ["rights", "Text", 6], ["locked_until", "BigInt64", 1], ["locked_by_app", "Bool", 3], ["max_users", "BigUint64", 2],
-    ["deactivated", "Bool", 4], ["moderator", "Bool", 5],
+    ["deactivated", "Bool", 4], ["moderator", "Bool", 5], ["self_registered", "Bool", 6],
   ], {
     $: { shape: "AvatarAddress" }, id: { optional: true }, profile: { flat: true }, repeated: { optional: true },
     confined: { optional: true }, directory: { optional: true }, data: { optional: true, form: "json" },
     tenant: { optional: true }, rights: { optional: true }, locked_until: { optional: true, form: "end_of_mute" },
     locked_by_app: { optional: true }, max_users: { optional: true }, deactivated: { optional: true },
-    moderator: { optional: true },
+    moderator: { optional: true }, self_registered: { optional: true },
   });
 
 export interface ServerFrame_UserExport {

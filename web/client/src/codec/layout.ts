@@ -35,6 +35,7 @@ export interface Notes {
   member?: string;
   required?: true;
   optional?: true;
+  clearable?: true;
   flat?: true;
   form?: string;
   shape?: string;

@@ -62,6 +62,8 @@ export type Account = {
   deactivated?: boolean;
   /** The user moderates the watchable rooms of their tenant. */
   moderator?: boolean;
+  /** The account has a password, so backends and JWTs cannot log in to it until it is adopted. */
+  self_registered?: boolean;
 };
 
 /** One page of all accounts. */
@@ -165,7 +167,7 @@ export type AppData = Record<string, unknown>;
 
 /** The settings of the whole app. */
 export type AppSettings = {
-  /** With `closed`, only backends, operators and JWTs create accounts. */
+  /** The callers who may create an account with a name and a password. */
   registration: Registration;
   /** The directory of new users and rooms outside of tenants. Users who register get none. */
   directory?: string;
@@ -841,7 +843,7 @@ export type ClientFrame = {
   delete_profile?: DeleteProfileRequest;
   /** Shows all room types and profiles of rights. */
   rights?: RightsRequest;
-  /** Makes the settings, members and roles of a managed room equal to a roster. */
+  /** Sets the members and roles of a managed room, and the given settings. */
   set_roster?: SetRosterRequest;
   /** Replaces a word list of the tenant or of a room type. */
   put_words?: PutWordsRequest;
@@ -928,7 +930,7 @@ export type ClientFrame = {
   issue_viewer_token?: IssueViewerTokenRequest;
   /** Takes messages of a live room off the screens of its members. */
   clear_live?: ClearLiveRequest;
-  /** Replaces the settings of the whole app. */
+  /** Changes the settings of the whole app. */
   put_settings?: PutSettingsRequest;
   /** Shows the settings of the whole app. */
   settings?: SettingsRequest;
@@ -962,8 +964,8 @@ export type Closing = {
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
   /**
-   * With `wrong_credentials`: the short token has ended only because another device was logged out. This device keeps
-   * its data, and asks the backend for a new token.
+   * With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and logs in
+   * with a new token or JWT.
    */
   still_logged_in?: boolean;
   /** The number of milliseconds after which the request may be repeated, if it is retryable. */
@@ -1773,8 +1775,8 @@ export type Error = {
   /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
   stopped?: boolean;
   /**
-   * With `wrong_credentials`: the short token has ended only because another device was logged out. This device keeps
-   * its data, and asks the backend for a new token.
+   * With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and logs in
+   * with a new token or JWT.
    */
   still_logged_in?: boolean;
   /** The number of milliseconds after which the request may be repeated, if it is retryable. */
@@ -2445,7 +2447,7 @@ export type Id = string;
 
 /**
  * Creates an account without a password, and a token for it. The request may be repeated. An account that was imported
- * before gets a new token.
+ * before gets a new token. The token ends with the API key.
  */
 export type ImportAccountRequest = {
   name?: string;
@@ -3764,7 +3766,7 @@ export type PutProfileRequest = {
 export type PutQuotasRequest = {
   /** The name of the tenant. */
   tenant: string;
-  /** The greatest number of users. Without it, or with 0, there is no limit. */
+  /** The greatest number of users. 0 removes a quota, and an omitted quota stays. */
   max_users?: number;
   /** The greatest size of all files together. */
   max_file_bytes?: number;
@@ -3801,13 +3803,13 @@ export type PutRoomTypeRequest = {
   without?: string[];
 };
 
-/** Replaces the settings of the whole app. */
+/** Changes the settings of the whole app. Omitted settings stay as they are. */
 export type PutSettingsRequest = {
-  /** With `closed`, only backends, operators and JWTs create accounts. */
+  /** The callers who may create an account with a name and a password. */
   registration?: Registration;
-  /** The directory of new users and rooms outside of tenants. Users who register get none. */
+  /** The directory of new users and rooms outside of tenants. An empty text removes it. */
   directory?: string;
-  /** The type of new rooms that are created without one. */
+  /** The type of new rooms that are created without one. An empty text removes it. */
   room_type?: string;
   /** The visibility of new users' presence, until they change it. */
   presence?: Visibility;
@@ -3819,13 +3821,11 @@ export type PutSettingsRequest = {
 export type PutTenantRequest = {
   /** The name of the tenant: up to 128 bytes. */
   tenant: string;
-  /** The tenant's users and bound keys are disconnected, and cannot log in. */
-  suspended?: boolean;
   /**
-   * Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A request without it cancels
-   * that.
+   * The tenant's users and bound keys are disconnected, and cannot log in. Without this field the tenant stays as it
+   * is.
    */
-  delete_after_days?: number;
+  suspended?: boolean;
 };
 
 /** Changes an account. If the account does not exist, it is first created, without a password or a device. */
@@ -3863,6 +3863,8 @@ export type PutUserRequest = {
    * trust, unless the request has this field.
    */
   avatar_from_user?: boolean;
+  /** The app takes over a self-registered account. That ends its password and logs out its devices. */
+  adopt?: boolean;
 };
 
 /** Replaces a word list of the tenant or of a room type. */
@@ -4164,8 +4166,13 @@ export type RegisterRequest = {
   password: string;
 };
 
-/** Whether people may create accounts with a name and a password. */
-export type Registration = "open" | "closed";
+/**
+ * The callers who may create an account with a name and a password.
+ * - `local`: The default: only direct callers on loopback, at a node without options for a proxy, an origin or TLS.
+ * - `closed`: Nobody. Backends and JWTs still create accounts.
+ * - `open`: Anybody who can reach a node.
+ */
+export type Registration = "local" | "closed" | "open";
 
 /** A new account. */
 export type RegistrationData = {
@@ -4945,6 +4952,7 @@ export type RoomsRequest = {
   limit?: number;
 };
 
+/** A member. One without `role` and `app_role` keeps the present role. */
 export type RosterEntryInput = {
   user: string;
   role?: Role;
@@ -5451,9 +5459,9 @@ export type SetPrivacyRequest = {
   listed?: boolean;
 };
 
-/** Sets the user's display name and picture. */
+/** Sets the user's display name and picture. An omitted field stays as it is, and an empty text clears it. */
 export type SetProfileRequest = {
-  /** The name that people see. It may be empty. */
+  /** The name that people see. */
   display_name?: string;
   /** The address of the user's picture. The form file:SHA256 names a file that the user has uploaded. */
   avatar?: string;
@@ -5476,7 +5484,10 @@ export type SetPushRequest = {
   subscription?: PushSubscriptionInput;
   /** The token is a PushKit token. It gets only calls, and the device keeps its other token. */
   voip?: boolean;
-  /** Notifications to this device never contain the text of a message, even if the push app allows that. */
+  /**
+   * Notifications to this device never contain the text of a message, even if the push app allows that. If this or a
+   * later field is omitted, the device keeps its value.
+   */
   hide_text?: boolean;
   /** FCM sends data messages to this Android device, and the app shows the notifications itself. */
   data_only?: boolean;
@@ -5495,19 +5506,21 @@ export type SetQuietHoursRequest = {
   zone?: string;
 };
 
-/** Makes the settings, members and roles of a managed room equal to a roster. */
+/** Sets the members and roles of a managed room, and the given settings. */
 export type SetRosterRequest = {
   room: Id;
-  title: string;
-  /** All members. Other members are removed, except outsiders. */
+  title?: string;
+  /** All members. Other members are removed, except outsiders. Banned users stay out. */
   members: RosterEntryInput[];
-  /** The name of the room's type. Without it the room has none. */
+  /** The name of the room's type. An empty text removes it. */
   type?: string;
   access?: Access;
   tags?: string[];
   /** The room's whole data. */
   data?: AppData;
   directory?: string;
+  /** Nobody is removed, and users who have left or were removed stay out. */
+  add_only?: boolean;
 };
 
 /** Shows the settings of the whole app. */
@@ -5970,6 +5983,8 @@ export type User = {
   deactivated?: boolean;
   /** The user moderates the watchable rooms of their tenant. */
   moderator?: boolean;
+  /** The account has a password, so backends and JWTs cannot log in to it until it is adopted. */
+  self_registered?: boolean;
   /** The address at which the node serves the picture that the user has uploaded. */
   avatar_url?: string;
 };

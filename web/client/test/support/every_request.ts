@@ -276,6 +276,7 @@ async function policy(backend: Caller, bob: Caller): Promise<void> {
   const { room } = await backend.ask("create_room", { nonce: 6, title: "7b", managed: true, type });
   await backend.ask("set_roster", { room, title: "7b", type, tags: ["a"], data: { year: 7 },
     members: [{ user: "bob", app_role: "teacher" }, { user: "@ada", role: "admin" }] });
+  await backend.ask("set_roster", { room, add_only: true, tags: [], members: [{ user: "ada", role: "member" }] });
   await bob.ask("members", { room });
   await bob.ask("get_room", { room });
   const { seq } = await bob.ask("send", ...each({ to: room }, { text: "darn" }, { text: "héck" }));
@@ -289,7 +290,8 @@ async function policy(backend: Caller, bob: Caller): Promise<void> {
   await bob.ask("history", { conversation: room });
   await backend.ask("delete_room_type", { type });
   await backend.ask("delete_profile", { profile });
-  await backend.ask("put_tenant", { tenant: "école" }, { tenant: "école", suspended: true });
+  await backend.ask("put_tenant", { tenant: "école" }, { tenant: "école", suspended: true },
+    { tenant: "école" }, { tenant: "école", suspended: false });
   await backend.ask("get_tenant", { tenant: "école" });
   await backend.pages("tenants");
   await backend.ask("delete_tenant", { tenant: "école" });
@@ -463,6 +465,10 @@ async function settings(backend: Caller, ada: Caller, bob: Caller): Promise<void
     { registration: "closed", directory: "team", room_type: "channel", presence: "everyone", search: true });
   await backend.ask("settings", {});
   await backend.ask("put_settings", {});
+  await backend.ask("settings", {});
+  await backend.ask("put_settings",
+    { registration: "local", directory: "", room_type: "", presence: "contacts", search: false });
+  await backend.ask("settings", {});
   await backend.ask("put_app_words", { action: "mask", lines: "darn\nhéck" });
   await backend.ask("app_words", { action: "mask" });
   await backend.ask("put_app_words", { action: "mask", lines: "" });
