@@ -3,7 +3,7 @@ export type { GrowingText } from "../../client/src/growing.js";
 export { isMuted, LiveList } from "../../client/src/list.js";
 export {
   Activity, ChatList, Composer, draftKey, followedThreads, fromTime, isPicture, isSearchable, limitsAt, maxSuggestions,
-  MessageSearch, nextExpiry, onChange, onOnline, OpenThread, paint, prepareInPage, rankOf, shownText, stateOf, toHex,
+  MessageSearch, nextExpiry, onChange, onOnline, OpenThread, paint, prepareMedia, rankOf, shownText, stateOf, toHex,
   unexpired,
   type ChatState, type NodeLimits, type Observable, type Permission, type Right, type Room, type Staged, type Task,
   type Upload,

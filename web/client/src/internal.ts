@@ -1,7 +1,7 @@
 // The entry `parley-chat/internal`: the state that the hooks and the element share. It is not for apps.
 
 export { isPicture, paint, toHex } from "./photos/describe.js";
-export { prepareInPage } from "./photos/prepare.js";
+export { prepareMedia } from "./photos/prepare.js";
 export { Activity } from "./state/activity.js";
 export { conversationError } from "./state/addresses.js";
 export { inBackground, throttle } from "./state/background.js";

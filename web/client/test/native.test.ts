@@ -10,7 +10,7 @@ import { defer, suite } from "../../test/suite.js";
 import { startJwtNode, User } from "../../test/users.js";
 import { becomes } from "../../test/wait.js";
 import { signIn, type Chat, type Said } from "../src/index.js";
-import { Composer, prepareInPage, stateOf } from "../src/internal.js";
+import { Composer, prepareMedia, stateOf } from "../src/internal.js";
 import { fileFrom, placeOf } from "../src/native.js";
 import * as sealed from "../src/sealed.js";
 
@@ -40,7 +40,7 @@ suite("as in React Native", () => node.remove(), () => {
   it("the composer of the hooks sends a file with a mention", async () => {
     const [chat, bob] = [await signedIn(), await User.create(node)];
     const [state, conversation] = [stateOf(chat), chat.with(bob.name)];
-    const composer = new Composer(state, state.room(conversation), { prepareFile: prepareInPage });
+    const composer = new Composer(state, state.room(conversation), { prepareFile: prepareMedia });
     defer(composer.subscribe(() => undefined));
     composer.setText("for @");
     composer.complete(composer.suggestions[0]!);
@@ -49,6 +49,26 @@ suite("as in React Native", () => node.remove(), () => {
     await becomes(() => conversation.last?.text, `for @${bob.name}`);
     const { attachments, mentions } = conversation.last as Said;
     assert.deepEqual([attachments![0]!.size, mentions], [bytes.length, [bob.name]]);
+  });
+
+  it("the composer removes the position from a photo, unless the user wants the original", async () => {
+    const [chat, bob] = [await signedIn(), await User.create(node)];
+    const [state, conversation] = [stateOf(chat), chat.with(bob.name)];
+    const composer = new Composer(state, state.room(conversation), { prepareFile: prepareMedia });
+    const [start, picture] = ["\xff\xd8", "\xff\xda\0\x04\0\0pixels\xff\xd9"];
+    const photo = `${start}\xff\xe1\0\x14Exif\0\0GPS 51N 12E.${picture}`;
+    const read = (from: number, length: number) =>
+      Promise.resolve(Buffer.from(photo, "latin1").subarray(from, from + length));
+    for (const [original, expected] of [[false, start + picture], [true, photo]] as const) {
+      composer.draft.set({ original });
+      composer.setText(`original: ${original}`);
+      composer.attach([{ file: fileFrom({ name: "a.jpg", type: "image/jpeg", size: photo.length, read }) }]);
+      await composer.send();
+      await becomes(() => conversation.last?.text, `original: ${original}`);
+      const file = (conversation.last as Said).attachments![0]!;
+      const sent = Buffer.from(await (await chat.download(file, { bytes: true })).arrayBuffer()).toString("latin1");
+      assert.deepEqual([file.name, file.type, sent], ["a.jpg", "image/jpeg", expected]);
+    }
   });
 
   it("a file is forwarded into a sealed room and out of it, and comes down with its bytes", async () => {

@@ -1,6 +1,7 @@
 // Stands in for the modules of Expo that the adapters use.
 
-export const files = { "file:///plan": "The plan", "file:///roses": "GIF89a" };
+/** The photo has 14 bytes, and then its position. */
+export const files = { "file:///plan": "The plan", "file:///roses": "GIF89a\x04\0\x03\0\0\0\0;GPS 51N 12E" };
 export const played = [];
 
 export const Clipboard = { setStringAsync: jest.fn(async () => true) };

@@ -144,7 +144,7 @@ test("the example app copies, picks, records and plays through Expo's modules", 
   await pressIcon("Send");
   const files = async () => (await stored()).flatMap(x => x.attachments ?? x.file ?? []);
   await becomes(async () => (await files()).map(x => [x.name, x.size]).sort(),
-    [["plan.txt", 8], ["roses.gif", 6], ["voice.m4a", 5]]);
+    [["plan.txt", 8], ["roses.gif", 14], ["voice.m4a", 5]]);
   await pressIcon("Play");
   await becomes(() => played.length, 1);
   expect(played).toEqual(["la la"]);

@@ -1,7 +1,7 @@
 import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
-import { Composer as ComposerState, prepareInPage, type Staged } from "../client.js";
+import { Composer as ComposerState, prepareMedia, type Staged } from "../client.js";
 import { replaceEmojiNames } from "../emoji/catalog.js";
 import { openEmojiPicker } from "../emoji/picker.js";
 import { markup } from "../message/mentions.js";
@@ -40,7 +40,7 @@ const marks: Record<string, string | undefined> = { b: "**", i: "*", e: "`" };
 export function Composer(props: Props) {
   const { state, keys } = useSession();
   const composer = useObserved(() => new ComposerState(state, props.room, {
-    thread: props.thread, prepareFile: prepareInPage, expand: replaceEmojiNames, markup,
+    thread: props.thread, prepareFile: prepareMedia, expand: replaceEmojiNames, markup,
     cannotSeal: () => keys.present === false && keys.appSecrets === 0,
   }));
   return composer.mayWrite || composer.editing ? <Box {...props} composer={composer} /> : null;

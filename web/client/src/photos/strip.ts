@@ -1,7 +1,7 @@
 // Removes what a photo tells besides its picture: position, time, camera and comments. The picture is not encoded
 // again, and keeps its orientation and its colour profile.
 
-import type { NamedBlob } from "../files/source.js";
+import { fileInParts, type NamedBlob } from "../files/source.js";
 import { textAt, type Bytes } from "./bytes.js";
 import { stripGif, stripJpeg, stripPng, stripWebp } from "./formats.js";
 import { stripHeif } from "./heif.js";
@@ -23,9 +23,22 @@ export async function withoutMetadata(file: NamedBlob): Promise<NamedBlob> {
     return file;
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {
-    // Firefox fails to decode a JPEG from a file of several parts.
-    return new File([await new Blob(strip(bytes)).arrayBuffer()], file.name ?? "", { type: file.type });
+    return fileOf(strip(bytes), file);
   } catch {
     throw Object.assign(new Error("the metadata of a damaged photo cannot be removed"), { code: "damaged_photo" });
   }
+}
+
+/** Joins the parts first, because Firefox fails to decode a JPEG from a file of several. */
+function fileOf(parts: Bytes[], original: NamedBlob): NamedBlob {
+  const { name, type } = original;
+  const size = parts.reduce((sum, part) => sum + part.length, 0);
+  const bytes = new Uint8Array(size);
+  let at = 0;
+  for (const part of parts) {
+    bytes.set(part, at);
+    at += part.length;
+  }
+  return original instanceof Blob ? new File([bytes], name ?? "", { type })
+    : fileInParts({ name, type, size }, size, () => bytes);
 }

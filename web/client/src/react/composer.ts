@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef } from "react";
 
 import type { Attachment, Content, Conversation, Said, Shown } from "../index.js";
 import {
-  Composer, prepareInPage, type PrepareFile, type Staged, type Suggestion, type Task, type Upload,
+  Composer, prepareMedia, type PrepareFile, type Staged, type Suggestion, type Task, type Upload,
 } from "../internal.js";
 import { useChatState, useSnapshot } from "./stores.js";
 
@@ -71,7 +71,7 @@ function toAttachment(item: Attachment | Attachment["file"]): Attachment {
 /** The draft belongs to the conversation or the thread, so it outlasts the component. */
 export function useComposer(conversation: Conversation, options: ComposerOptions = {}): ComposerState {
   const state = useChatState();
-  const { thread, prepareFile = prepareInPage } = options;
+  const { thread, prepareFile = prepareMedia } = options;
   const prepare = useRef(prepareFile);
   useEffect(() => void (prepare.current = prepareFile));
   const [composer, actions] = useMemo(() => {

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState, type ComponentRef, type ReactElem
 import { Keyboard, Platform, Pressable, StyleSheet, TextInput, View } from "react-native";
 
 import type { Conversation } from "../../../client/src/index.js";
-import { Composer as ComposerState, prepareInPage } from "../../../client/src/internal.js";
+import { Composer as ComposerState, prepareMedia } from "../../../client/src/internal.js";
 import type { ComposerOptions } from "../../../client/src/react.js";
 import type { PickFiles } from "../adapters.js";
 import { Replaceable, useLook } from "../look/look.js";
@@ -44,7 +44,7 @@ function useLowerInset(): number {
 }
 
 /** A user who may not write gets a box only for an edit. */
-function Frame({ conversation, thread, prepareFile = prepareInPage, ...rest }: ComposerProps): ReactElement {
+function Frame({ conversation, thread, prepareFile = prepareMedia, ...rest }: ComposerProps): ReactElement {
   const [state, room, { colors, labels, appLabels }] = [useChatState(), useSharedRoom(conversation), useLook()];
   const prepare = useRef(prepareFile);
   useEffect(() => void (prepare.current = prepareFile));
