@@ -25,14 +25,16 @@ export function startJwtNode(...options: string[]): Promise<Node> {
 export const fixtureKeyFile = join(tmpdir(), `parley-jwt-${randomBytes(8).toString("hex")}.key`);
 
 /** The examples run on the fixture that apps use. */
-export function startJwtFixture(): Promise<DevNode> {
+export function startJwtFixture(...options: string[]): Promise<DevNode> {
   writeFileSync(fixtureKeyFile, secret, { mode: 0o600 });
   process.once("exit", () => rmSync(fixtureKeyFile, { force: true }));
-  return startNode({ options: ["--user-rate", "0", "--jwt-algorithm", "HS256", "--jwt-key", fixtureKeyFile] });
+  return startNode(
+    { options: ["--user-rate", "0", "--jwt-algorithm", "HS256", "--jwt-key", fixtureKeyFile, ...options] });
 }
 
+/** A login ends with its JWT, and some tests move the clock by months. */
 export function jwtOf(sub: string, more: object = {}): string {
-  const claims = [{ alg: "HS256", typ: "JWT" }, { sub, exp: Math.floor(Date.now() / 1000) + 86_400, ...more }]
+  const claims = [{ alg: "HS256", typ: "JWT" }, { sub, exp: Math.floor(Date.now() / 1000) + 3650 * 86_400, ...more }]
     .map(part => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
   return `${claims}.${createHmac("sha256", secret).update(claims).digest("base64url")}`;
 }

@@ -68,8 +68,9 @@ async function open(platform: Platform, fields: Opening): Promise<[Handlers, () 
   const screenOf = ({ to, thread, at, size = 20 }: Commands["window"][0]) => getOrAdd(screens, screenKey(to, thread),
     () => new Screen(chat, find(to), { thread, at, last: size }, window => say({ window })));
   const queue = <T>(id: number, stored: Promise<T>) => {
+    const { refusal } = chat.outbox;
     stored.catch(ignore);
-    return chat.saved().then(() => say({ id, queued: true })).then(() => stored);
+    return refusal ? stored : chat.saved().then(() => say({ id, queued: true })).then(() => stored);
   };
   const sourceOf = ({ to, thread, seq, index = 0, avatar }: MediaSource) => {
     const { peer } = find(to);

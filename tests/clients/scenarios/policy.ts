@@ -10,7 +10,7 @@ async function typedRoom({ node, ada, bob }: Stage, roles: object[] = []) {
   const type = "class";
   const setRoles = (roles: object[]) => backend("PUT", `room-types/${type}`, { roles });
   const setRoster = (...members: object[]) =>
-    backend<{ room: string }>("PUT", `rooms/key:${type}/roster`, { title: "a class", type, members });
+    backend<{ room: string }>("PUT", `rooms/key:${type}`, { title: "a class", type, members, exact_members: true });
   await setRoles(roles);
   const { room } = await setRoster({ user: ada.name }, { user: bob.name });
   return { backend, type, room, setRoles, setRoster };

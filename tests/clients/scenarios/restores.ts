@@ -164,7 +164,8 @@ export const restores: Scenario[] = [{
     await phone.goOffline();
     await backend.deleteTenant(tenant);
     await eventually(() => assert.rejects(backend.getTenant(tenant), { status: 404 }));
-    await createUsers();
+    await backend.putTenant(tenant, {});
+    await eventually(createUsers);
     await say("new 1");
     await phone.goOnline();
     await say("new 2");

@@ -109,18 +109,14 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
     await second.thaw();
     await are("logged_out", first, second, third);
     await becomes(() => ada.devices(), 0);
-    assert.deepEqual(await first.run(async () => {
-      const store = parley.indexedDb((await indexedDB.databases())[0]!.name!);
-      const rows = (["identity", "cursors", "list", "messages"] as const).map(table => store.read(table));
-      return [...(await Promise.all(rows)).flat(), ...Object.keys(localStorage)];
-    }), []);
+    await becomes(() => databasesOf(first.page), []);
+    assert.deepEqual(await first.run(() => Object.keys(localStorage)), []);
   });
 
   for (const [browser, script] of [["with", ""], ["without", "delete Navigator.prototype.storageBuckets"]])
     it(`${browser} storage buckets, a database that was closed is opened again, but not after a logout`, async () => {
       const { ada, bob, open, send, first } = await setUp(`{
         ${script};
-        window.erasable = true;
         const { transaction } = IDBDatabase.prototype;
         IDBDatabase.prototype.transaction = function (...all) {
           window.closeDatabase = () => this.close();
@@ -140,11 +136,12 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
       await becomes(() => databasesOf(second.page), []);
     });
 
-  it("a database from before `erasable` keeps its login and its outbox, until a logout deletes it", async () => {
-    const { ada, bob, proxy, send, first } = await setUp();
+  it("a database outside a bucket keeps its login and its outbox, until a logout deletes it", async () => {
+    const { ada, bob, proxy, send, first } =
+      await setUp("if (!sessionStorage.hasBuckets) delete Navigator.prototype.storageBuckets");
     proxy.goDown();
     await send(first, "unsent");
-    await first.page.addInitScript("window.erasable = true");
+    await first.page.evaluate("sessionStorage.hasBuckets = true");
     await first.page.reload();
     proxy.down = false;
     await becomes(async () => [await bob.textsWith(ada), await ada.devices()], [["unsent"], 1]);
@@ -309,7 +306,7 @@ suite("tabs", () => Promise.all([browser.close(), node.remove()]), () => {
     await becomes(async () => [await bob.textsWith(ada), await ada.devices()], [["once"], 2]);
     const device = await first.run(async bot => (await bot.chat.devices()).find(x => x.current)!);
     assert.ok(device.expires - device.last_used < 2 * 3600e6);
-    assert.deepEqual(await first.run(() => indexedDB.databases()), []);
+    assert.deepEqual(await databasesOf(first.page), []);
   });
 
   for (const fault of ["missing", "full"])

@@ -5,6 +5,7 @@ import { join } from "node:path";
 
 import { connect } from "../../../../web/client/src/node.js";
 import { asyncStorageStore, fileStore, sqliteStore, type JournalStore } from "../../../../web/client/src/store_node.js";
+import { userId } from "../../../../web/client/src/wire/ids.js";
 import { Items } from "../../../../web/client/test/support/async_storage.js";
 import { openDatabaseAsync } from "../../../../web/client/test/support/expo_sqlite.js";
 import { openBrowser } from "../../../../web/test/browser.js";
@@ -26,6 +27,8 @@ export interface Place {
   url: string;
   user: string;
   password?: string;
+  /** The browser's database lies in a storage bucket, as release 0.6.0 made it with the option `erasable`. */
+  inBucket?: boolean;
 }
 
 function inNode({ url, user, password }: Place, store: JournalStore, release?: () => unknown): Device {
@@ -58,10 +61,34 @@ async function onAsyncStorage(place: Place): Promise<Device> {
     () => writeFileSync(path, JSON.stringify([...storage.all])));
 }
 
+/** Runs in the page. */
+async function moveIntoBucket([name, bucket]: string[]): Promise<void> {
+  const result = <T>(request: IDBRequest<T>) =>
+    new Promise<T>(resolve => request.onsuccess = () => resolve(request.result));
+  const { storageBuckets } = navigator as unknown as
+    { storageBuckets: { open(name: string): Promise<{ indexedDB: IDBFactory }> } };
+  const from = await result(indexedDB.open(name!));
+  const tables = Array.from(from.objectStoreNames);
+  const opening = (await storageBuckets.open(bucket!)).indexedDB.open(name!);
+  opening.onupgradeneeded = () => tables.forEach(table => opening.result.createObjectStore(table));
+  const to = await result(opening);
+  for (const table of tables) {
+    const rows = from.transaction(table).objectStore(table);
+    const [keys, values] = await Promise.all([result(rows.getAllKeys()), result<unknown[]>(rows.getAll())]);
+    const transaction = to.transaction(table, "readwrite");
+    keys.forEach((key, i) => transaction.objectStore(table).put(values[i], key));
+    await new Promise(resolve => transaction.oncomplete = resolve);
+  }
+  from.close();
+  to.close();
+  await result(indexedDB.deleteDatabase(name!));
+}
+
 /** The file has the databases as Playwright exports them, with placeholders for the addresses, whose ports vary. */
-async function onIndexedDb({ folder, ...query }: Place): Promise<Device> {
+async function onIndexedDb({ folder, inBucket, ...query }: Place): Promise<Device> {
   const site = await serve({
     "/": "<script type=module src=page.js></script>",
+    "/empty": "<title>empty</title>",
     "/page.js": bundle("../tests/released/devices/javascript/page.ts"),
   });
   const path = join(folder, `${query.user}.json`);
@@ -69,6 +96,13 @@ async function onIndexedDb({ folder, ...query }: Place): Promise<Device> {
   const browser = await openBrowser();
   const context = await browser.newContext({ storageState: stored ? JSON.parse(stored) as never : undefined });
   const page = await context.newPage();
+  if (!stored) // Playwright exports no buckets.
+    await page.addInitScript("delete Navigator.prototype.storageBuckets");
+  if (inBucket) {
+    const name = `parley ${query.url} ${query.user}`;
+    await page.goto(`${site}/empty`, { timeout });
+    await page.evaluate(moveIntoBucket, [name, `parley-${userId(name)}`]);
+  }
   await page.goto(`${site}/?${new URLSearchParams(query)}`, { timeout });
   return {
     call: (method, ...values) => page.evaluate(`app.${method}(...${JSON.stringify(values)})`),

@@ -16,8 +16,8 @@ import { devices, nodeOptions, onFile } from "./devices.js";
 const archives = globSync("../tests/released/devices/javascript/*.tar.xz");
 assert.ok(archives.length);
 
-for (const archive of archives)
-  describe(`a device of release ${basename(archive, ".tar.xz")}`, () => {
+for (const [archive, inBucket] of archives.flatMap(x => [[x, false], [x, true]] as const))
+  describe(`a device of release ${basename(archive, ".tar.xz")}${inBucket ? " with a storage bucket" : ""}`, () => {
     const [folder, node] = [mkdtempSync(join(tmpdir(), "parley-released-")), new Node(nodeOptions)];
     before(async () => {
       execFileSync("tar", ["--extract", "--no-same-owner", "--file", archive, "--directory", folder]);
@@ -26,12 +26,12 @@ for (const archive of archives)
     });
     after(() => node.remove().then(() => rmSync(folder, { recursive: true })));
 
-    for (const [user, { open, caches }] of Object.entries(devices))
+    for (const [user, { open, caches }] of Object.entries(inBucket ? { indexeddb: devices.indexeddb } : devices))
       it(`shows its ${user} store offline, and then sends each waiting write once and in order`, async t => {
         const ifCached = (...lines: string[]) => caches ? lines : [];
         const proxy = await new Proxy(node.port).start();
         proxy.goDown();
-        const device = await open({ folder, url: proxy.url, user });
+        const device = await open({ folder, url: proxy.url, user, inBucket });
         t.after(() => device.close());
         await becomes(() => device.call("rows"), ["bob: sealed answer", "cyd: hello cyd"]);
         await becomes(() => device.call("lines", "cyd"), [

@@ -7,6 +7,7 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { Backend } from "../../../../web/client/src/backend.js";
 import { Node, program } from "../../../../web/test/node.js";
 import { Proxy } from "../../../../web/test/proxy.js";
 import { User } from "../../../../web/test/users.js";
@@ -18,6 +19,7 @@ const password = "correct horse";
 const folder = mkdtempSync(join(tmpdir(), "parley-released-"));
 const node = await new Node(nodeOptions).start();
 
+await node.addKey("app", "configure").then(key => new Backend(node.url, key).putSettings({ registration: "open" }));
 await Promise.all(["bob", "cyd", ...Object.keys(devices)].map(name => User.create(node, name, password)));
 const bob = await onFile({ folder, url: node.url, user: "bob", password });
 const cyd = await onFile({ folder, url: node.url, user: "cyd", password });

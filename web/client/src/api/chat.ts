@@ -148,10 +148,9 @@ export class Chat extends ChatCore {
     return (await this.request<{ people: Profile[] }>("find_people", { prefix })).people;
   }
 
-  /** What is left out stays as it is. */
+  /** What is left out stays as it is, and an empty text clears a field. */
   async setProfile(changes: { display_name?: string; avatar?: string }): Promise<void> {
-    const { display_name, avatar } = await this.profile();
-    await this.request("set_profile", { display_name, avatar, ...changes });
+    await this.request("set_profile", changes);
   }
 
   privacy(): Promise<Privacy> {
@@ -184,7 +183,10 @@ export class Chat extends ChatCore {
     return this.request("push");
   }
 
-  /** Gives the node this device's token or subscription: call it at each start. Without `target` it removes them. */
+  /**
+   * Gives the node this device's token or subscription: call it at each start. An omitted option stays as it is.
+   * Without `target` it removes them.
+   */
   setPush(target?: PushTarget): Promise<PushState> {
     // A browser's subscription cannot be posted to the leading tab.
     return this.request("set_push", JSON.parse(JSON.stringify(target ?? {})) as object);

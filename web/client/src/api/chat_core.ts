@@ -9,7 +9,7 @@ import { download } from "../files/download.js";
 import { fileOf, type MediaOptions, type MediaSource } from "../files/media.js";
 import type { NamedBlob } from "../files/source.js";
 import { upload, type UploadOptions } from "../files/upload.js";
-import { listPatience, logoutTimeout } from "../limits.js";
+import { keptTickets, listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
 import { memory } from "../store/memory.js";
@@ -142,6 +142,8 @@ export class ChatCore extends Emitter<Events> {
   #watched = new Set<string>();
   #presences = new Map<string, Presence>();
   #rights = new Permissions(() => this.emit("can", this.can));
+  /** `download` renews only their links. After a restore, the place in an older link may have another file. */
+  #recentTickets: Tickets[] = [];
   #patience: Promise<unknown> | undefined;
   /** The `resets` of the device's identity to which this tab's conversations belong. */
   #resets: number | undefined;
@@ -161,7 +163,7 @@ export class ChatCore extends Emitter<Events> {
     const temporary = this.temporary = options.temporary || (inBrowser && !navigator.locks);
     const shared = inBrowser && !temporary;
     this.store = new FallbackStore(() =>
-      options.store ?? (shared ? indexedDb(name, options.erasable) : inBrowser ? tabStorage(name) : memory()), user);
+      options.store ?? (shared ? indexedDb(name) : inBrowser ? tabStorage(name) : memory()), user);
     this.store.on("failed", () => this.emit("store_failed", undefined));
     this.store.on("deleted", () => signal.aborted || void this.#endAsLoggedOut());
     this.store.on("ended", error => signal.aborted || void this.end(toProblem(error)));
@@ -314,7 +316,9 @@ export class ChatCore extends Emitter<Events> {
    * `bytes`, React Native gets a stand-in that has `arrayBuffer`.
    */
   async download(file: FileRef | Thumbnail, options?: { signal?: AbortSignal; bytes?: boolean }): Promise<Blob> {
-    return this.#decrypted(file, await this.#fetch(file.url ?? "", options?.signal, options?.bytes || !!file.key));
+    const { url = "", key } = file;
+    const fetch = this.#recentTickets.some(x => signLink(url, x) === url) ? this.#fetchRenewed : this.#fetch;
+    return this.#decrypted(file, await fetch.call(this, url, options?.signal, options?.bytes || !!key));
   }
 
   /**
@@ -328,7 +332,7 @@ export class ChatCore extends Emitter<Events> {
       return;
     const { store, mediaCacheBytes } = this.#options;
     const load = async () => {
-      const blob = await this.#fetchRenewed(file.url!, signal);
+      const blob = await this.#fetchRenewed(file.url!, signal, true);
       if (store?.media) // It keeps only the files of stored rows.
         await this.request("save_cache").catch(ignore);
       return blob;
@@ -342,10 +346,10 @@ export class ChatCore extends Emitter<Events> {
     return download(new URL(url, this.state.url ?? this.url).href, signal, needsBytes, token);
   }
 
-  async #fetchRenewed(url: string, signal?: AbortSignal): Promise<Blob> {
+  async #fetchRenewed(url: string, signal?: AbortSignal, needsBytes?: boolean): Promise<Blob> {
     await this.settled(); // The login brings the key of the tickets.
     const { tickets } = this;
-    const load = () => this.#fetch(signLink(url, this.tickets), signal, true);
+    const load = () => this.#fetch(signLink(url, this.tickets), signal, needsBytes);
     return load().catch(async (error: ParleyError) => {
       if (!tickets || !url.includes("ticket=") || !["wrong_credentials", "token_expired"].includes(error.code))
         throw error;
@@ -452,7 +456,7 @@ export class ChatCore extends Emitter<Events> {
     return this.end();
   }
 
-  /** Ends the chat in all tabs, empties the store, and revokes the token if the node can be reached. */
+  /** Ends the chat in all tabs, erases the store, and revokes the token if the node can be reached. */
   async logout(): Promise<void> {
     this.#tabs.post("logout");
     await this.#endAsLoggedOut();
@@ -469,7 +473,7 @@ export class ChatCore extends Emitter<Events> {
   }
 
   /** @internal */
-  async end(problem: Problem = { code: "closed", text: "closed" }): Promise<void> {
+  async end(problem: Problem = { code: "closed", text: "the chat is closed" }): Promise<void> {
     this.#releaseWatches();
     this.#closing.abort();
     const saved = [this.outbox.close(problem), this.#tabs.close(problem)];
@@ -486,7 +490,7 @@ export class ChatCore extends Emitter<Events> {
     this.outbox.entries.clear();
     this.outbox.queues.clear();
     this.#forget();
-    const ended = this.end({ code: "logged_out", text: "logged out" });
+    const ended = this.end({ code: "logged_out", text: "this device has logged out" });
     this.#feed.clear();
     return ended;
   }
@@ -552,6 +556,7 @@ export class ChatCore extends Emitter<Events> {
 
   #onReset(resets: number): void {
     this.#resets = resets;
+    this.#recentTickets = [];
     this.#feed.clear();
     this.#forget();
     this.emit("reset", undefined);
@@ -597,6 +602,7 @@ export class ChatCore extends Emitter<Events> {
     if (tickets.key === this.tickets?.key && tickets.until === this.tickets.until)
       return;
     this.tickets = tickets;
+    this.#recentTickets = [tickets, ...this.#recentTickets].slice(0, keptTickets);
     this.#profiles.sign(tickets);
     this.#conversations.forEach(x => x.renewLinks());
   }

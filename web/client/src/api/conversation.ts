@@ -66,7 +66,7 @@ export class Conversation extends ConversationWriter<Conversation> {
     await this.#request("signal", { kind, data });
   }
 
-  /** The message as it was sent, then its edits. */
+  /** The message as it was sent, then its edits. A version that the user may not see is a `hidden` tombstone. */
   async versions(seq: number): Promise<Message[]> {
     return (await this.#request("versions", { seq })).messages;
   }

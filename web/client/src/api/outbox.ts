@@ -26,6 +26,13 @@ interface Caller extends Progress {
   reject(error: unknown): void;
 }
 
+const revoked: Problem = { code: "revoked", text: "this device was logged out: log in again to write" };
+
+const leftUnconfirmed: Problem = {
+  code: "closed",
+  text: "the chat was closed before the node confirmed this message; it stays in the store for the next chat",
+};
+
 /** Of the newest entry. It outlives a chat, because the next one may write within the same millisecond. */
 let lastTime = 0;
 
@@ -48,6 +55,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
   /** The copying and deleting of files, and the saving of read marks. */
   #work: Promise<unknown>;
   #closed: Problem | undefined;
+  #isRevoked = false;
 
   constructor(store: FallbackStore, tabs: Tabs, uploads: Uploads, seals: boolean) {
     super();
@@ -55,6 +63,10 @@ export class Outbox extends Emitter<{ change: Entry }> {
     this.#tabs = tabs;
     this.#uploads = uploads;
     this.#seals = seals;
+    tabs.on("state", state => {
+      if (state.name !== "connecting")
+        this.#isRevoked = state.revoked ?? state.code === "revoked";
+    });
     tabs.on("entry", entry => this.#set(entry));
     tabs.on("done", event => this.#remove(...event));
     tabs.on("progress", ([key, phase, fraction]) => {
@@ -68,14 +80,19 @@ export class Outbox extends Emitter<{ change: Entry }> {
     this.#work = sweepCopies(store);
   }
 
+  /** Why the outbox takes no new entries. */
+  get refusal(): Problem | undefined {
+    return this.#closed ?? (this.#isRevoked ? revoked : undefined);
+  }
+
   add(draft: Omit<Entry, "key" | "time">, files: Attachment[] = [], handling: FileHandling = {}): Promise<Stored> {
     const { signal, prepare } = handling;
     const time = Math.max(lastTime + 1, Date.now() * 1000);
     const key = time + randomId();
     const cancel = () => void this.cancel(key).catch(ignore);
     const result = new Promise<Stored>((resolve, reject) => {
-      if (this.#closed)
-        throw toError(this.#closed);
+      if (this.refusal)
+        throw toError(this.refusal);
       if (draft.fields.target === 0)
         throw toError({ code: "unknown_message", text: "the message has no seq: cancel it" });
       if (this.entries.size >= maxOutbox)
@@ -99,6 +116,8 @@ export class Outbox extends Emitter<{ change: Entry }> {
 
   /** Resolves when the node has the mark. The leading tab stores and repeats it, unless it is of an earlier release. */
   async markRead(conversation: string, seq: number): Promise<unknown> {
+    if (this.refusal)
+      throw toError(this.refusal);
     const isStored = this.#tabs.request<boolean>("mark_read", { conversation, seq }).catch(() => false);
     this.#include(isStored);
     for (let sends = this.#tabs.state.name === "online" || !await isStored; ; sends = false)
@@ -137,7 +156,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
   retry(key: string, draft: Omit<Entry, "key" | "time">): void {
     const before = this.entries.get(key);
     const held = this.#uploads.held.get(key);
-    if (!before?.refused || before.refused.code === "restored" || this.#closed)
+    if (!before?.refused || before.refused.code === "restored" || this.refusal)
       return;
     const entry = { ...draft, ...pick(before, ["key", "peer", "time", "files", "unseenFrom"]) };
     this.#write(entry, [tableOf(before), key]);
@@ -172,7 +191,7 @@ export class Outbox extends Emitter<{ change: Entry }> {
   /** Entries stay in the store for the next chat, so an ordinary end waits for the copies of their files. */
   async close(problem: Problem): Promise<void> {
     this.#closed = problem;
-    this.#callers.forEach(caller => caller.reject(toError(problem)));
+    this.#callers.forEach(caller => caller.reject(toError(problem.code === "closed" ? leftUnconfirmed : problem)));
     if (problem.code === "closed")
       await this.#work;
     this.#uploads.held.forEach((_, key) => this.#uploads.release(key));

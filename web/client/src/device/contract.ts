@@ -17,7 +17,7 @@ export type Login = (about: { device?: string }) => Credentials | Promise<Creden
 export interface Options {
   /** The user's name. An app's id has a derived name, which `signIn` finds out. */
   user: string;
-  /** Called when no token is stored, or the node refused it. */
+  /** Called when no token is stored, or the node refused it, as when the login has ended. */
   login?: Login;
   /** Keeps the token, the outbox and the last messages. By default IndexedDB in a page, else memory. */
   store?: Store;
@@ -26,8 +26,6 @@ export interface Options {
   kind?: "web" | "mobile" | "desktop" | "bot" | "other";
   /** For a shared computer: the tab is a device of its own, and nothing outlives it. */
   temporary?: boolean;
-  /** `logout` removes the browser's database from the disk. An emptied one keeps old rows in its files. */
-  erasable?: boolean;
   /** For a sign-in form: calls `login` even if a token is stored. */
   anew?: boolean;
   /**

@@ -144,6 +144,10 @@ export class Device {
       return this.#sealed.check(conversation);
     if (member === "report")
       fields = { ...fields, ...await this.#sealed.evidence(fields) };
+    if (member === "set_profile" && !this.session.features.includes("safe_defaults")) { // It clears omitted fields.
+      const { display_name, avatar } = await this.session.request("profile", { name: this.#user });
+      fields = { display_name: fields.display_name ?? display_name, avatar: fields.avatar ?? avatar };
+    }
     if (member === "set_presence" && fields.state)
       this.session.away = fields.state === "away";
     const plainFor = plainAddressee(this.#user, member, fields);

@@ -69,6 +69,8 @@ export class Session {
   #hadWrongToken = false;
   /** The login of a lost connection, or of the page before, may arrive late and replace this one. */
   #expectsLateLogin = true;
+  /** Since the last login. A restored node lacks devices that nobody has revoked. */
+  #wasReset = false;
   #closed = false;
   #nodeClock = 0;
   #wallClock = Date.now() - steadyTime();
@@ -244,11 +246,11 @@ export class Session {
       this.update({
         token: value.token ?? given ?? token, lent, accountCreated: account_created, deviceCreated: device_created,
         devices: [...new Set([value.device, ...devices])].slice(0, 16),
-        since: since || value.time, behind: this.identity.behind || !!(since && isNew),
+        since: since || value.time, behind: this.identity.behind || !!(since && isNew), revoked: undefined,
       });
       this.ticketKey = value.ticket_key;
       this.#failures = 0;
-      this.#hadWrongToken = false;
+      this.#hadWrongToken = this.#wasReset = false;
       this.#credentials = this.options.anew = undefined;
       this.online = this.#connection;
       this.#owner.state({
@@ -284,6 +286,7 @@ export class Session {
   #reset(isNewAccount?: boolean): void {
     const { resets = 0, since } = this.identity;
     this.update({ resets: resets + 1, behind: !!since });
+    this.#wasReset = true;
     this.#owner.reset(isNewAccount);
   }
 
@@ -301,8 +304,10 @@ export class Session {
     else if (["revoked", "wrong_credentials", "token_expired"].includes(code) && !this.#credentials) {
       this.update({ token: "" });
       const { viewer, login } = this.options;
-      if (!viewer && !(code === "token_expired" ? this.identity.lent : problem.still_logged_in))
+      if (!viewer && code !== "token_expired" && !problem.still_logged_in) {
+        this.update({ revoked: !this.#wasReset });
         this.#owner.loggedOut();
+      }
       problem.retryable = this.#skipBackoff = (viewer || code !== "revoked") && !!login;
     } else if (this.online)
       problem.retryable ||= !["displaced", "locked"].includes(code);
@@ -320,15 +325,16 @@ export class Session {
   #retryOrRefuse(problem: Problem): void {
     if (this.#closed)
       return;
+    const why = { code: problem.code, text: problem.text, ...this.identity.revoked && { revoked: true as const } };
     if (!problem.retryable)
-      return this.#owner.state({ name: "refused", code: problem.code, text: problem.text });
+      return this.#owner.state({ name: "refused", ...why });
     if (this.#skipBackoff)
       return this.connect();
     const delay = problem.retry_after_ms ?? 0;
     const ms = delay + backoff(this.#failures++, this.inBackground);
     this.#notBefore = steadyTime() + delay;
     this.#retry = setTimeout(() => this.connect(), ms);
-    this.#owner.state({ name: "offline", code: problem.code, text: problem.text, retryIn: Math.ceil(ms / 1000) });
+    this.#owner.state({ name: "offline", ...why, retryIn: Math.ceil(ms / 1000) });
   }
 
   #ping(timeout: number): void {

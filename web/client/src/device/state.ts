@@ -11,6 +11,8 @@ export interface State {
   retryIn?: number;
   /** Offline or refused: the reason. */
   code?: ErrorCode;
+  /** Offline or refused: the node has logged this device out. Writes are refused until a login succeeds. */
+  revoked?: true;
   /** @internal Online: the leading tab has the option `sealing`. */
   seals?: true;
   /** @internal Online: the node and the leading tab have the feature `compact`. */

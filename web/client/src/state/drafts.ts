@@ -19,7 +19,7 @@ export class Drafts extends Observable {
   constructor(user: string, persistent: boolean) {
     super();
     if (persistent)
-      this.#database = new Database(`parley-drafts ${user}`, [table], true);
+      this.#database = new Database(`parley-drafts ${user}`, [table]);
   }
 
   get(id: string): string {

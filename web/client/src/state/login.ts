@@ -40,11 +40,11 @@ export function onRevocation(chat: Chat, listener: () => void): void {
   let [wasDropped, wasReset] = [false, false];
   chat.on("forgot", () => wasDropped = true);
   chat.on("reset", () => wasReset = true);
-  chat.on("state", ({ name, code }) => {
+  chat.on("state", ({ name, code, revoked: isRevoked }) => {
     if (name === "online") {
       wasDropped = wasReset = false;
       revoked.delete(chat);
-    } else if (name === "refused" && (wasDropped || code === "revoked") && !wasReset) {
+    } else if (isRevoked ?? (name === "refused" && (wasDropped || code === "revoked") && !wasReset)) {
       revoked.add(chat);
       listener();
     }

@@ -18,17 +18,15 @@ interface StorageBuckets {
 export class Database {
   #name: string;
   #tables: string[];
-  #buckets: StorageBuckets | undefined;
+  #buckets = (navigator as { storageBuckets?: StorageBuckets }).storageBuckets;
   #connection: Promise<IDBDatabase> | undefined;
   /** Only the first connection may create the database. A later one would undo a logout in another tab. */
   #existed = false;
   #deleted = false;
 
-  /** `erasable` puts a new database where `delete` leaves no trace of it. */
-  constructor(name: string, tables: string[], erasable = false) {
+  constructor(name: string, tables: string[]) {
     this.#name = name;
     this.#tables = tables;
-    this.#buckets = erasable ? (navigator as { storageBuckets?: StorageBuckets }).storageBuckets : undefined;
   }
 
   /** Passes a new transaction to `use`, in the order of the calls. Rejects with StoreDeleted after a deletion. */

@@ -15,8 +15,8 @@ const placeOf = (table: Table): [string, string] => optionalTables.includes(tabl
 const startingWith = (prefix: string) => IDBKeyRange.bound(prefix, prefix + "|");
 
 /** A store in the browser's database. Transactions commit without a callback, so a frozen tab blocks no other. */
-export function indexedDb(name: string, erasable = false): Store {
-  const database = new Database(name, tables, erasable);
+export function indexedDb(name: string): Store {
+  const database = new Database(name, tables);
   return {
     optionalTables,
     read(table, prefix = "") {
@@ -51,6 +51,6 @@ export function indexedDb(name: string, erasable = false): Store {
         return type !== "abort";
       });
     },
-    delete: erasable ? () => database.delete() : undefined,
+    delete: () => database.delete(),
   };
 }

@@ -15,6 +15,8 @@ export interface Identity {
   token?: string;
   /** The token came from the app's backend. It may outlive the device, which a login then makes anew. */
   lent?: boolean;
+  /** The node has logged the device out, and no login has succeeded since. */
+  revoked?: boolean;
   /** The tokens of logouts without a connection. They are kept only to be revoked. */
   ended?: string[];
   deployment?: string;

@@ -7,8 +7,6 @@ declare global {
   var parley: typeof library;
   var bot: Bot;
   var options: library.Options;
-  /** A test may set it before the page starts. */
-  var erasable: boolean | undefined;
   /** WebSockets of this page that are not closed. */
   var sockets: () => number;
   var setVisible: (visible: boolean) => void;
@@ -37,6 +35,5 @@ globalThis.setVisible = visible => {
 };
 globalThis.parley = library;
 globalThis.sockets = () => opened.filter(x => x.readyState <= WebSocket.OPEN).length;
-globalThis.options =
-  { user: user!, login: () => ({ jwt: jwt! }), socket: tapped(open, user!, report), erasable: globalThis.erasable };
+globalThis.options = { user: user!, login: () => ({ jwt: jwt! }), socket: tapped(open, user!, report) };
 globalThis.bot = new Bot(library.connect(url!, options), report);
