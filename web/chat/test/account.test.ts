@@ -193,6 +193,20 @@ suite("the account", fixture.stop, () => {
     assert.equal(ada.page.url(), `${node.url}/`);
   });
 
+  test("a refused registration and a JWT for a self-registered account each have their sentence", async () => {
+    await fixture.restartWith("--web-origin", "https://app.example.org");
+    const stranger = await fixture.visit();
+    await stranger.click("toSignUp");
+    await stranger.signIn("vic", "signUp");
+    await stranger.sees(".error", stranger.text("error_no_registration"));
+    const node = await startJwtNode();
+    defer(() => node.remove());
+    await (await addBackend(node, "app", "users"))("PUT", "users/@uma", {});
+    await node.parleyctl("reset-password", "uma");
+    const uma = await fixture.visit({}, `${node.url}/#jwt/${jwtOf("uma")}`);
+    await uma.sees(".notice", uma.text("error_other_owner"));
+  });
+
   test("with --jwt-ids, a sign-in link leads to the account of the app's id", async () => {
     const node = await startJwtNode("--jwt-ids");
     defer(() => node.remove());

@@ -10,6 +10,20 @@ import { paintPicture } from "./media.js";
 const fixture = await Fixture.start();
 
 suite("messages", fixture.stop, () => {
+  test("the edit history of a late member begins with the version at the time of joining", async () => {
+    const { ada, bob } = await fixture.pair();
+    const room = await bob.createRoom("Shared", [], { history: "shared" });
+    const { seq } = await room.send("first");
+    await room.edit(seq, "second");
+    await room.edit(seq, "third");
+    await bob.request("invite", { room: room.id, members: [ada.name] });
+    await room.edit(seq, "fourth");
+    await ada.openChat("Shared");
+    await becomes(() => ada.page.locator(".message .text, .message .gone").allTextContents(), ["fourth"]);
+    await ada.click("edited");
+    await becomes(() => ada.top.locator(".version .text").allTextContents(), ["third", "fourth"]);
+  });
+
   test("a message can be answered, reacted to, copied, forwarded, recalled and hidden", async () => {
     const { ada, bob, toAda } = await fixture.pair();
     const room = await bob.createRoom("Elsewhere", [ada.name]);

@@ -157,6 +157,12 @@ suite("push", fixture.stop, () => {
     await becomes(() => browser.shown("title", "body"), [["Parley", ""]]);
   });
 
+  test("a push without a title has the chat's name", async () => {
+    const { browser } = await withPush();
+    await browser.deliver(JSON.stringify({ title: "", text: "New message", conversation: "ab".repeat(16), seq: 1 }));
+    await becomes(() => browser.shown("title", "body"), [["Parley", "New message"]]);
+  });
+
   test("an open page leaves notifying to push, closes what is read, and keeps the badge", async () => {
     const { browser, ada, other, bob, toAda } = await signedIn();
     await openSettings(ada);

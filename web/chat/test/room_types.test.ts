@@ -12,7 +12,8 @@ await backend("PUT", "room-types/class", { roles: [teacher, { name: "member", ca
 await backend("PUT", "words/mask?type=class", "darn");
 
 const setRoster = (key: string, ...members: object[]) =>
-  backend<{ room: string }>("PUT", `rooms/key:${key}/roster`, { title: "Class 7b", type: "class", members });
+  backend<{ room: string }>("PUT", `rooms/key:${key}`,
+    { title: "Class 7b", type: "class", members, exact_members: true });
 
 suite("rooms with a type", fixture.stop, () => {
   test("a pupil who may not list the members gets the announcement and masked texts", async () => {

@@ -166,7 +166,7 @@ suite("writing", fixture.stop, () => {
     const roles = Object.entries({ all: ["write", "attach", "mention_all"], write: ["write"], reply: ["reply"] });
     await backend("PUT", "room-types/class", { roles: roles.map(([name, can]) => ({ name, can })) });
     const allow = (app_role: string) =>
-      backend("PUT", "rooms/key:a/roster", { title: "Class", type: "class", members: [{ user: "pia", app_role }] });
+      backend("PUT", "rooms/key:a", { title: "Class", type: "class", members: [{ user: "pia", app_role }] });
     const offered = () => Promise.all((["attach", "record"] as const).map(key => pia.button(key).count()));
     await allow("all");
     await pia.openChat("Class");

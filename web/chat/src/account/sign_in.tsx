@@ -6,7 +6,7 @@ import { account } from "../state/account.js";
 import { useRoute } from "../state/route.js";
 import { register } from "../state/server.js";
 import { storage } from "../state/storage.js";
-import { errorText } from "../texts/index.js";
+import { errorText, reworded } from "../texts/index.js";
 import { Checkbox, useInitialFocus } from "../ui/controls.js";
 import { Field, Form, type FormValue } from "../ui/form.js";
 import { Icon } from "../ui/icon.js";
@@ -43,7 +43,7 @@ function PasswordForm() {
   const submit = async (value: FormValue) => {
     const [name, password, shared] = [cleanName(value("name")), value("password"), value("shared") !== ""];
     if (isNew)
-      await register(name, password);
+      await register(name, password).catch(reworded({ forbidden: "no_registration" }));
     await account.signIn(name, { password }, shared).finally(() => setNew(false));
   };
   return <>

@@ -20,7 +20,7 @@ export function Versions({ conversation, message: { seq, edited } }: MessageProp
   const { people: { nameOf } } = useSession();
   const { value: messages, error, reload } = useLoad(() => conversation.versions(seq));
   useChanges(conversation, changed => changed === seq && reload(), reload);
-  const shown = useUnexpired(messages);
+  const shown = useUnexpired(messages).filter(x => x.type !== "tombstone"); // Late members see only newer ones.
   return (
     <Dialog title={t("versions")}>
       <ErrorLine error={messages && shown.length === 0 ? { code: "unknown_message" } : error} />

@@ -11,8 +11,9 @@ const explained = ["kicked", "overloaded", "too_many_connections", "too_many_dev
 const graceSeconds = 2;
 
 export function ConnectionBar() {
-  const { chat, online } = useSession();
-  const { state } = chat;
+  const session = useSession();
+  const { chat, chat: { state }, online } = session;
+  const renewal = state.name === "refused" ? session.renewal : undefined;
   const since = useMemo(() => performance.now(), [state.name]);
   const seconds = Math.floor((performance.now() - since) / 1000);
   const [, tick] = useState({});
@@ -25,12 +26,14 @@ export function ConnectionBar() {
   const sentence = useRef("");
   if (state.name === "connecting")
     sentence.current ||= seconds < graceSeconds ? "" : t("offline");
+  else if (renewal ?? state.code === "name_taken")
+    sentence.current = errorText({ code: renewal?.reason ?? "other_owner" });
   else if (state.name === "refused" || explained.includes(state.code ?? ""))
     sentence.current = errorText(state);
   else
     sentence.current = online ? "" : t("offline");
 
-  const retry = () => chat.reconnect();
+  const retry = renewal?.start ?? (() => chat.reconnect());
   return sentence.current ? (
     <div class="connection">
       <Replaceable part="error" data={() => ({ reason: "connection" as const, text: sentence.current, retry })}>
@@ -38,7 +41,9 @@ export function ConnectionBar() {
         {state.name !== "refused" && <span class="countdown">
           {state.name === "offline" ? t("retryIn", Math.max(1, (state.retryIn ?? 0) - seconds)) : t("connecting")}
         </span>}
-        <button class="link" onClick={retry}>{t(state.name === "refused" ? "useHere" : "retryNow")}</button>
+        <button class="link" onClick={retry}>
+          {renewal?.label() ?? t(state.name === "refused" ? "useHere" : "retryNow")}
+        </button>
       </Replaceable>
     </div>
   ) : null;

@@ -10,13 +10,16 @@ import { closeOverlays, toast } from "../ui/overlays.js";
 import { deviceLabel } from "./device_label.js";
 import { loadSealedModule } from "./keys.js";
 import { redraw } from "./redraw.js";
+import { hasEnded, startRenewal } from "./renewal.js";
 import { navigate } from "./route.js";
 import { serverAt, userOfJwt } from "./server.js";
 import { Session } from "./session.js";
 import { storage } from "./storage.js";
 
 /** After these refusals the stored token is of no use. */
-const needsSignIn = ["revoked", "logged_out", "locked", "login_first", "token_expired", "wrong_credentials"];
+const needsSignIn = ["revoked", "logged_out", "locked", "login_first", "wrong_credentials"];
+
+const linkErrors: Record<string, string> = { "": "bad_link", wrong_credentials: "bad_link", name_taken: "other_owner" };
 
 const localTokenLink = /^(?:localhost|127\.0\.0\.1)#token\/([^~]+)~(\w+)\/?(.*)/;
 
@@ -28,9 +31,14 @@ class Account {
   /** The error code that ended the last session. */
   endedBy = "";
   checksToken = false;
+  /** The credentials of the present attempt. A device that was logged out must not return with remembered ones. */
+  #credentials: Credentials | undefined;
+  /** The node was restored since the session's last login. */
+  #wasReset = false;
 
   start(): void {
     addEventListener("hashchange", () => void this.#takeToken());
+    this.server.subscribe(() => this.#checkLogin());
     this.#resume();
     if (!this.session) // The page may have been closed in the middle of a logout.
       void removeWorker();
@@ -38,17 +46,12 @@ class Account {
   }
 
   async signIn(user: string, credentials: Credentials, shared = false): Promise<void> {
-    let used = false; // A device that was logged out must not return with a remembered password.
-    const chat = open({
-      user, anew: true, ...shared && { temporary: true, store: memory() },
-      login: () => used ? Promise.reject(new ParleyError("revoked", "logged out")) : Promise.resolve(credentials),
-    });
-    if (!await chat.settled()) {
+    const chat = this.#open({ user, anew: true, ...shared && { temporary: true, store: memory() } });
+    if (!await this.#logIn(chat, credentials)) {
       const { code = "offline", text } = chat.state;
       await chat.close();
       throw new ParleyError(code, text);
     }
-    used = true;
     storage.persistent = !shared;
     storage.set("user", chat.user);
     this.#begin(chat);
@@ -75,7 +78,22 @@ class Account {
   #resume(): void {
     const user = storage.get("user");
     if (user && storage.persistent && !this.session)
-      this.#begin(open({ user }));
+      this.#begin(this.#open({ user }));
+  }
+
+  #open(options: Options): Chat {
+    const { origin } = location;
+    return new Chat(origin, {
+      ...options, label: deviceLabel(), sealing: () => loadSealedModule(origin),
+      login: () => this.#credentials ?? Promise.reject(new ParleyError("login_first", "log in first")),
+    });
+  }
+
+  async #logIn(chat: Chat, credentials: Credentials): Promise<boolean> {
+    this.#credentials = credentials;
+    if (chat.state.name === "refused")
+      chat.reconnect();
+    return chat.settled().finally(() => this.#credentials = undefined);
   }
 
   /**
@@ -93,38 +111,67 @@ class Account {
     this.#resume(); // Another tab may have signed in.
     await this.session?.chat.settled(); // A refused token ends the session.
     try {
-      const user = name ?? await userOfJwt(jwt!);
-      if (!this.session)
-        await this.signIn(user, name ? { name, token } : { jwt: jwt! });
-      else if (user !== this.session.chat.user)
-        toast(t("otherAccount"));
+      await this.#useLink(name ? { name, token } : { jwt: jwt! });
     } catch (error) {
-      this.endedBy = ["", "wrong_credentials"].includes(errorCode(error)) ? "bad_link" : errorCode(error);
+      this.endedBy = linkErrors[errorCode(error)] ?? errorCode(error);
     }
     this.checksToken = false;
+    this.#checkLogin();
     redraw();
+  }
+
+  async #useLink(credentials: { name: string; token: string } | { jwt: string }): Promise<void> {
+    const ended = this.session && hasEnded(this.session.chat.state) && this.session.chat;
+    if (ended && await this.#logIn(ended, credentials)) // The node refuses the token of another user.
+      return;
+    const user = "jwt" in credentials ? await userOfJwt(credentials.jwt) : credentials.name;
+    if (ended && user !== ended.user)
+      await this.#end("")?.close();
+    if (!this.session)
+      await this.signIn(user, credentials);
+    else if (user !== this.session.chat.user)
+      toast(t("otherAccount"));
   }
 
   #begin(chat: Chat): void {
     this.session = new Session(chat, storage.persistent);
     this.push = new Push(chat);
-    let wasReset = false;
-    chat.on("reset", () => wasReset = true);
-    chat.on("state", ({ name, code = "" }) => {
-      wasReset &&= name !== "online";
-      if (name !== "refused" || !needsSignIn.includes(code) || chat !== this.session?.chat)
+    this.#wasReset = false;
+    chat.on("reset", () => this.#wasReset = true);
+    chat.on("state", () => this.#checkLogin());
+    this.#checkLogin();
+    redraw();
+  }
+
+  /** A login that has only ended keeps its session while the operator's page can renew it. */
+  #checkLogin(): void {
+    const { session, server } = this;
+    if (!session)
+      return;
+    const { chat, chat: { state, state: { name, code = "" } } } = session;
+    if (name === "online") {
+      this.#wasReset = false;
+      this.endedBy = "";
+      session.renewal = undefined;
+      storage.set("renewal", "");
+    }
+    if (hasEnded(state)) {
+      if (this.checksToken || !server.loaded)
         return;
-      const isUnknown = code === "revoked" || code === "wrong_credentials";
-      // A restored node lacks the devices from after its backup. Nobody has revoked them, so they keep their keys.
-      const revoked = isUnknown && !wasReset;
+      const reason = this.endedBy || (this.#wasReset ? "restored" : "login_first");
+      if (server.sign_in_url)
+        startRenewal(session, server.sign_in_url, reason);
+      else
+        void this.#end(reason)?.close();
+    } else if (name === "refused" && needsSignIn.includes(code)) {
+      const revoked = state.revoked ?? code === "revoked";
       if (revoked)
         this.#forgetUser();
-      this.#end(revoked ? "revoked" : isUnknown ? "restored" : code);
+      this.#end(revoked ? "revoked" : code);
       // The outbox, the cursors and the device's ids stay: the next login sends each waiting message once.
       const cleared = ["list", ...cacheTables, ...revoked ? ["keys"] as const : []] as const;
       void chat.close().then(() => chat.store.save(cleared.map(table => [table])));
-    });
-    redraw();
+    }
   }
 
   #end(code: string): Chat | undefined {
@@ -142,12 +189,6 @@ class Account {
     storage.set("push", "");
     this.session?.drafts.delete();
   }
-}
-
-function open(options: Options): Chat {
-  const { origin } = location;
-  const sealing = () => loadSealedModule(origin);
-  return new Chat(origin, { ...options, erasable: true, label: deviceLabel(), sealing });
 }
 
 export const account = new Account();

@@ -39,6 +39,8 @@ export class Session {
   recordings = 0;
   /** Rises when the node was restored. An open chat then begins anew, because its seqs are void. */
   resets = 0;
+  /** Set while the login has ended and the page can renew it. `reason` is an error code. */
+  renewal: { reason: string; label: () => string; start: () => void } | undefined;
 
   /** Unless it is `persistent`, drafts stay in memory. */
   constructor(readonly chat: Chat, persistent: boolean) {

@@ -466,11 +466,13 @@ export const de: Partial<Texts> = {
   error_no_device: "Diese Person ist nirgends angemeldet, und verschwindende Nachrichten können nicht auf sie warten.",
   error_no_permission: "Der Browser blockiert Benachrichtigungen. Erlaube sie in seinen Einstellungen für diese "
     + "Website.",
+  error_no_registration: "Auf diesem Server kannst du kein Konto erstellen. Bitte den Betreiber um eines.",
   error_no_request: "Diese Anfrage wurde zurückgezogen oder ist abgelaufen.",
   error_not_contact: "Füge diese Person zuerst als Kontakt hinzu.",
   error_not_member: "Du bist nicht mehr in diesem Raum.",
   error_not_set_up: "Richte zuerst die Verschlüsselung auf diesem Gerät ein.",
   error_offline: "Der Server ist nicht erreichbar. Prüfe deine Verbindung und versuche es erneut.",
+  error_other_owner: "Ein anderes Konto hat schon deinen Namen. Bitte den Betreiber dieses Servers, es dir zu übergeben.",
   error_overloaded: "Der Server ist ausgelastet. Warte einen Moment.",
   error_part_missing: "Dieser Teil des Chats konnte nicht geladen werden. Prüfe deine Verbindung und lade die Seite "
     + "neu.",
