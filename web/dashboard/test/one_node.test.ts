@@ -147,6 +147,13 @@ suite("the dashboard of one node", end, () => {
     const send = async () => (await fetch(`${node.url}/v1/conversations/@ada/messages`,
       { method: "POST", headers, body: JSON.stringify({ text: "paid" }) })).ok;
     assert.equal(await send(), true);
+    const expiry = operator.row("API keys", "cron").getByText("2099-06-30");
+    const add = (Expires: string) =>
+      operator.act("Add an API key", { Service: "shop", Name: "cron", Scopes: "send", Expires });
+    for (const [expires, state] of [["2099-06-30", "attached"], ["", "attached"], ["never", "detached"]] as const) {
+      await add(expires);
+      await expiry.waitFor({ state });
+    }
     await operator.act("Remove", { Type: "till" }, operator.row("API keys", "till"));
     await eventually(async () => assert.equal(await send(), false));
     await operator.act("Add an operator", { Name: "vera", Role: "viewer" });
@@ -200,6 +207,11 @@ suite("the dashboard of one node", end, () => {
     await operator.goTo("Backups");
     await operator.act("Set the schedule", { Target: folder });
     await operator.row("Backups", /ago$/).waitFor();
+    const isContinuous = async () => !!(await ctl<{ continuous?: boolean }>("backup", "list")).continuous;
+    for (const [answer, expected] of [["yes", true], ["", true], ["no", false]] as const) {
+      await operator.act("Set the schedule", { "Ship changes": answer });
+      assert.equal(await isContinuous(), expected);
+    }
     await operator.act("End the schedule");
     await operator.sees("There is no schedule");
     await operator.goTo("Overview");

@@ -165,7 +165,7 @@ suite("the dashboard with tenants", async () => void await Promise.all([browser.
 
   test("a scheduled deletion is shown with its time", async () => {
     await ask("", "PUT tenants/west", {});
-    await ask("", "PUT tenants/west", { delete_after_days: 30 });
+    await ask("", "PUT tenants/west/deletion", { after_days: 30 });
     const operator = await open();
     await operator.goTo("Tenants");
     const row = operator.row("Tenants", /west\s*suspended/);

@@ -94,6 +94,12 @@ function Restoring({ backup: { target } }: { backup: Backup }) {
   );
 }
 
+function choiceIn(text: string): boolean | undefined {
+  if (!["", "yes", "no"].includes(text))
+    throw new Error(`"${text}" is neither yes nor no.`);
+  return text ? text === "yes" : undefined;
+}
+
 function Orders({ known }: { known: Answer }) {
   const target = {
     label: "Target", hint: "s3://BUCKET/PREFIX, or a directory that all nodes share",
@@ -109,11 +115,17 @@ function Orders({ known }: { known: Answer }) {
         target,
         every: { label: "Every", value: "6h" },
         keep: { label: "Backups to keep (0: all)", value: String(known.keep ?? 28) },
+        continuous: { label: "Ship changes continuously", hint: "yes or no. Empty: as before", value: "" },
+        missing: { label: "Allow missing files", hint: "yes or no. Empty: as before", value: "" },
+        rate: { label: "MiB per second and node (0: no limit)", hint: "Empty: as before", value: "" },
       }}
       words={x => ["backup", "schedule", x.target, "--every", x.every, "--keep", x.keep,
-        ...known.continuous ? ["--continuous"] : []]}
-      run={async x => call("PUT backups/schedule",
-        { target: x.target, every_seconds: secondsIn(x.every), keep: Number(x.keep), continuous: known.continuous })} />
+        x.continuous && `--continuous=${x.continuous === "yes"}`,
+        x.missing && `--allow-missing-files=${x.missing === "yes"}`, x.rate && "--rate", x.rate]}
+      run={async x => call("PUT backups/schedule", {
+        target: x.target, every_seconds: secondsIn(x.every), keep: Number(x.keep), continuous: choiceIn(x.continuous),
+        allow_missing_files: choiceIn(x.missing), rate: x.rate ? Number(x.rate) * 2 ** 20 : undefined,
+      })} />
     {known.target && <Action label="End the schedule" text="The backups stay."
       words={() => ["backup", "schedule", "--off"]} run={() => call("DELETE backups/schedule")} />}
   </>;

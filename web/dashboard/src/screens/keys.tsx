@@ -15,6 +15,7 @@ interface Operator extends Key { name: string; role: string }
 
 const once = "The key is shown only this once.";
 const expiresField = { label: "Expires", hint: "A date in UTC, such as 2027-06-30. Empty: never", value: "" };
+const keyExpiresHint = "A date in UTC, such as 2027-06-30, or never. Empty: a replaced key keeps its expiry";
 const expiresColumn = { title: "Expires", cell: (x: Key) => moment(x.expires ?? 0) };
 const scopesIn = (text: string) => text.split(/[\s,]+/).filter(Boolean);
 
@@ -25,18 +26,23 @@ export function Keys(route: Route) {
 function ApiKeys({ query: { tenant, after } }: Route) {
   const found = useAnswer<{ keys: ApiKey[]; next?: string }>(`keys${queryOf({ tenant, after })}`);
   const mayAct = useMayAct();
-  const add = <Action label="Add an API key" text="It replaces a key of the same service and name." afterwards={once}
+  const add = <Action label="Add an API key" afterwards={once}
+    text="It replaces a key of the same service and name, which ends the tokens that this key has issued."
     fields={{
       service: { label: "Service" },
       name: { label: "Name" },
       scopes: { label: "Scopes", hint: "send rooms users act read import moderate webhooks configure audit" },
       tenant: { label: "Tenant", hint: "Empty: the key is bound to none", value: tenant ?? "" },
-      expires: expiresField,
+      expires: { ...expiresField, hint: keyExpiresHint },
+      successorOf: { label: "Successor of", hint: "Another key of the service, whose tokens it shares", value: "" },
     }}
     words={x => ["key", "add", x.service, x.name, ...scopesIn(x.scopes).flatMap(scope => ["--scope", scope]),
-      x.tenant && "--tenant", x.tenant, x.expires && "--expires", x.expires]}
-    run={x => call(url`POST users/@${x.service}/keys`,
-      { name: x.name, scopes: scopesIn(x.scopes), tenant: x.tenant || undefined, expires: x.expires || undefined })} />;
+      x.tenant && "--tenant", x.tenant, x.expires && "--expires", x.expires,
+      x.successorOf && "--successor-of", x.successorOf]}
+    run={x => call(url`POST users/@${x.service}/keys`, {
+      name: x.name, scopes: scopesIn(x.scopes), tenant: x.tenant || undefined,
+      expires: x.expires === "never" ? "forever" : x.expires || undefined, successor_of: x.successorOf || undefined,
+    })} />;
   return (
     <Section title="API keys" tools={add}>
       <Query button="Show" fields={[tenantField]} />
@@ -50,7 +56,7 @@ function ApiKeys({ query: { tenant, after } }: Route) {
           { title: "Last used", cell: x => ago(x.last_used) },
           expiresColumn,
           mayAct && { title: "Actions", cell: x => <Action label="Remove" phrase={x.key}
-            text="Programs with this key are refused within five seconds."
+            text="Programs with this key are refused within five seconds. Its tokens end, unless it has a successor."
             words={() => ["key", "remove", x.service, x.key]}
             run={() => call(url`DELETE users/@${x.service}/keys/${x.key}`)} /> },
         ]} />
