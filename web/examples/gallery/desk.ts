@@ -3,7 +3,7 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 
-import type { Parley } from "../shop/parley.js";
+import { createOnly, type Parley } from "../shop/parley.js";
 
 /** Stands for your app's session. The bubble's first request is a GET, so each POST has the cookie. */
 function visitorOf(request: IncomingMessage, response: ServerResponse): string {
@@ -17,11 +17,11 @@ export function desk(app: Parley) {
   /** Stands for your database: by session, the guest's id and the open ticket. */
   const guests = new Map<string, { id: string; room?: string }>();
 
-  /** Both requests are safe to repeat. */
+  /** Both requests are safe to repeat. The ticket keeps the tags that agents have given it. */
   async function openTicket(id: string): Promise<string> {
     await app.call("PUT", `users/id:${id}`, { display_name: "Visitor", confined: true });
     const ticket = { title: "Fern & Pot", tags: ["open"], members: [`id:${id}`, "sam"] };
-    return (await app.call<{ room: string }>("PUT", `rooms/key:ticket-${id}`, ticket)).room;
+    return (await app.call<{ room: string }>("PUT", `rooms/key:ticket-${id}`, ticket, createOnly)).room;
   }
 
   return async (request: IncomingMessage, response: ServerResponse): Promise<object> => {

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 
-import type { Parley } from "./parley.js";
+import { createOnly, type Parley } from "./parley.js";
 import type { SignIn } from "./sign_in.js";
 
 interface User {
@@ -40,7 +40,7 @@ const actions: Record<string, Action | undefined> = {
     return parley.call("PUT", `rooms/key:order-${order}`, {
       title: "Blue bike", members: [`id:${user.id}`], history: "shared",
       tags: ["order", "assistant"], data: { order, status: "paid" } satisfies OrderData,
-    });
+    }, createOnly);
   },
 
   async "/help"(parley, user, query) {

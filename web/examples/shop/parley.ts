@@ -2,6 +2,9 @@
 
 import { setTimeout as pause } from "node:timers/promises";
 
+/** The headers of a room's PUT that leaves an existing room as it is. */
+export const createOnly = { "If-None-Match": "*" };
+
 export class Parley {
   constructor(readonly url: string, readonly key: string) {}
 
@@ -13,7 +16,7 @@ export class Parley {
         headers: { "Authorization": `Bearer ${this.key}`, "Content-Type": "application/json", ...headers },
       });
       const answer = JSON.parse(await response.text() || "{}") as T & { retryable?: boolean; title?: string };
-      if (response.ok)
+      if (response.ok || response.status === 412) // With If-None-Match, the room exists, and the answer has its id.
         return answer;
       if (!answer.retryable)
         throw new Error(`${method} ${path}: ${answer.title}`);
