@@ -24,10 +24,13 @@ export interface Caller {
   scopes?: string[];
   withoutTenant?: boolean;
   needsJwt?: boolean;
+  /** The account is its own, and so lies outside of tenants. */
+  hasPassword?: boolean;
 }
 
 const sockets: Transport[] = ["json", "capnp"];
 const overHttp: Partial<Caller> = { transports: ["http"] };
+const ownAccount: Partial<Caller> = { withoutTenant: true, hasPassword: true };
 
 const using = (source: Source, request?: string): Connect => async (s, transport) => {
   const credential = await source(s);
@@ -46,7 +49,7 @@ const signingIn = (secret: (s: Scene) => Promise<Fields>, request: string): Conn
   return socket;
 };
 
-const byPassword = async (s: Scene) => s.setPassword(await s.owner()).then(() => ({ password }));
+const byPassword = () => Promise.resolve({ password });
 const byJwt = async (s: Scene) => ({ jwt: jwtOf((await s.owner()).id, { tenant: s.tenant }) });
 const ownerDevice: Source = async s => s.newDevice(await s.owner());
 const userDevice: Source = async s => s.newDevice(await s.user());
@@ -116,13 +119,17 @@ export const callers: Caller[] = [
       caller("own", `owner, ${request} by short token`, "owner", using(shortToken("owner"), request), more),
       caller("own", `owner, ${request} by JWT`, "owner", signingIn(byJwt, request), { ...more, needsJwt: true }),
       caller("own", `owner, ${request} by password`, "owner", signingIn(byPassword, request),
-        { ...more, withoutTenant: true }),
+        { ...more, ...ownAccount }),
     ];
   }),
   caller("adm", "admin", "admin", using(userDevice, "login")),
-  caller("mem", "member", "member", using(userDevice, "login")),
+  caller("mem", "member", "member", using(userDevice, "login"), { settings: { rights: "" } }),
+  caller("mem", "member, no tenants", "member", using(userDevice, "login"),
+    { settings: { rights: "" }, transports: ["json"], withoutTenant: true }),
   caller("conf", "confined member", "member", using(userDevice, "login"), { settings: { confined: true } }),
-  caller("conf", "guest", "member", using(shortToken("user")), { settings: { confined: true } }),
+  caller("conf", "confined member with a password", "member", using(userDevice, "login"),
+    { settings: { confined: true }, transports: ["json"], ...ownAccount }),
+  caller("gst", "guest", "member", using(shortToken("user")), { settings: { confined: true, rights: "" } }),
   caller("deny", "member without rights", "member", using(userDevice, "login"), { settings: { rights: "nothing" } }),
   caller("left", "former member", "former", using(userDevice, "login")),
   caller("non", "non-member", "stranger", using(userDevice, "login")),
@@ -141,7 +148,8 @@ export const callers: Caller[] = [
   intruder("user", userDevice),
   intruder("bound key", s => s.boundKey()),
   caller("act", "key with act, as the owner", "owner", using(acting(s => s.key(["act"])))),
-  caller("act", "key with all scopes, as the owner", "owner", using(acting(s => s.fullKey())), overHttp),
+  caller("act", "key with all scopes, as the owner", "owner", using(acting(s => s.fullKey())),
+    { ...overHttp, ...ownAccount }),
   caller("act", "bound key, as the owner", "owner", using(acting(s => s.boundKey())), { transports: ["json"] }),
   caller("act", "service token, as the owner", "owner", using(acting(s => s.serviceToken)), { transports: ["capnp"] }),
   caller("actN", "key with all scopes, as a non-member", "stranger", using(acting(s => s.fullKey(), "user"))),

@@ -23,7 +23,7 @@ export class Probe {
 
   constructor(deployment: Deployment, readonly caller: Caller, readonly transport: Transport,
     tenant = caller.withoutTenant ? "" : unique("north")) {
-    this.#scene = new Scene(deployment, tenant, caller.role, caller.settings);
+    this.#scene = new Scene(deployment, tenant, caller.role, caller.settings, caller.hasPassword);
   }
 
   async run(row: Row): Promise<Result> {
@@ -59,8 +59,6 @@ export class Probe {
 
   async #check(row: Row): Promise<Result> {
     const make = samples[row.name];
-    if (row.request === "ticket_login") // A login may set a password, which would end the sample's ticket.
-      await this.#client(this.caller);
     const sample = make ? await make(this.#scene, this.caller) : {};
     if (!sample)
       return {};

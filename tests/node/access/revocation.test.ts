@@ -11,7 +11,7 @@ import { grantCases } from "./revocation/grant_cases.js";
 import { Tenant } from "./revocation/tenant.js";
 import { allScopes, jwtOptions } from "./values.js";
 
-const nodes = await startCluster("additions", ...jwtOptions);
+const nodes = await startCluster("safe_defaults", ...jwtOptions);
 const bearer = await eventually(() => nodes[0]!.addKey("vendor", ...allScopes));
 const vendor = new HttpClient(nodes[0]!.port, { bearer });
 await vendor.must("PUT /v1/room-types/read-only", { roles: [{ name: "member", can: [] }] });
@@ -20,5 +20,5 @@ await vendor.must("PUT /v1/rights-profiles/no-invite", { deny: ["invite"] });
 describe("revocation", { concurrency: true }, () => {
   after(() => Promise.all(nodes.map(x => x.remove())));
   for (const cases of [keyCases, userCases, tenantCases, grantCases])
-    cases(() => Tenant.create(nodes, bearer));
+    cases(name => Tenant.create(nodes, bearer, name));
 });

@@ -6,7 +6,7 @@ import { userId } from "../../../web/client/src/wire/ids.js";
 import type { Caller } from "./callers.js";
 import type { Fields, Outcome } from "./outcome.js";
 import type { Scene } from "./scene.js";
-import { loginFields } from "./socket_client.js";
+import { loginFields, type SocketClient } from "./socket_client.js";
 import { inSeconds, password, unique } from "./values.js";
 
 interface Sample extends Fields {
@@ -94,6 +94,32 @@ const converted = (fields: Fields): Make => s => s.newRoom(async room => {
   return { room, ...fields };
 });
 
+const link = (logIn: (s: Scene) => Promise<SocketClient>): Make => async s => {
+  const [maker, code] = [await logIn(s), randomBytes(16).toString("hex")];
+  const { room } = await maker.must<Fields>("create_room", { title: "closed" });
+  await maker.must("links", { room, change: "make", code });
+  return { room, code };
+};
+
+/** A watchable room in which the caller is no member. A viewer token names only the scene's own rooms. */
+const channelOfOthers: Make = async s => s.role === "viewer" ? { conversation: await s.channel() }
+  : { conversation: await managedRoom(s, { type: "stream", access: "open", history: "shared" }) };
+
+/** Users are refused before the account matters. In a tenant no account has a password. */
+const selfRegistered = naming(async s => {
+  const twin = { name: (await s.newUser()).name };
+  return { name: s.tenant ? twin.name : (await s.newUser({}, true)).name, twin };
+});
+const unlessBackendInTenant = (make: Make): Make => (s, x) => s.tenant && s.role === "backend" ? undefined : make(s, x);
+
+/** The adoption has had an effect if the backend can then issue a token. */
+const adoption: Make = async (s, x) => {
+  const { name } = (await selfRegistered()(s, x))!;
+  const refine = async (outcome: Outcome) => outcome.code === "ok" && x.role === "backend" && !s.tenant
+    ? (await s.backend()).ask("issue_token", { name }) : outcome;
+  return x.column.endsWith("F") ? newId({ adopt: true })(s, x) : { name, adopt: true, refine };
+};
+
 const reported = naming(s => s.newRoom(async conversation => {
   const seq = await write(s, "peer", conversation);
   await s.asOwner("report", { conversation, seqs: [seq], reason: "spam" });
@@ -178,11 +204,8 @@ export const samples: Record<string, Make> = {
   "ticket_login": async s => ({ url: await s.fileUrl() }),
   "prove": peer({ token_name: "1", challenge: "00".repeat(32) }),
   "act_for": peer(),
-  "change_password": async (s, { column }) => {
-    if (["own", "conf", "act"].includes(column))
-      await s.setPassword(await (s.role === "owner" ? s.owner() : s.user()));
-    return { old: password, new: "battery staple" };
-  },
+  "change_password": (s, { column }) => s.hasPassword || !["own", "conf", "act"].includes(column)
+    ? { old: password, new: "battery staple" } : undefined,
   "revoke others": fixed({ others: true }),
   "revoke devices": fixed({ devices: ["0000000000000001"], http: { device: "0000000000000001" } }),
 
@@ -301,13 +324,10 @@ export const samples: Record<string, Make> = {
   "create_room history all": creation({ history: "all" }),
   "create_room key": () => [unique("order")].map(key => ({ title: "new", key, http: { room: `key:${key}` } }))[0],
   "(create or update a room)": () => ({ room: `key:${unique("order")}`, title: "new", slow: 10 }),
+  "(update a room)": newRoom({ title: "renamed" }),
   "join": async s => ({ room: await managedRoom(s, { access: "open" }) }),
-  "enter": async s => {
-    const [maker, code] = [await s.as(await s.peer()), randomBytes(16).toString("hex")];
-    const { room } = await maker.must<Fields>("create_room", { title: "closed" });
-    await maker.must("links", { room, change: "make", code });
-    return { room, code };
-  },
+  "enter": link(async s => s.as(await s.peer())),
+  "enter by a user's link": link(async s => (await s.socket()).logIn(await s.newDevice(await s.newUser()))),
   "leave": async s => ["backend", "bound"].includes(s.role) ? { room: await backendRoom(s) }
     : s.newRoom(room => ({ room })),
   "get_room": room(),
@@ -353,10 +373,13 @@ export const samples: Record<string, Make> = {
   "change_room owner": plus(room(), async s => ({ owner: (await s.peer()).name })),
   "change_room sealable": converted({ sealable: true }),
   "set_roster": converted({ title: "class", members: [] }),
+  "(exact members)": converted({ members: [], exact_members: true }),
   "add_outsiders": inTenant(newRoom({ outsiders: ["sam"] })),
 
   "watch": conversation(),
   "watch a channel": async s => ({ conversation: await s.channel() }),
+  "watch a channel of others": channelOfOthers,
+  "history of a channel of others": channelOfOthers,
   "unwatch": conversation(),
   "history of a channel": async s => ({ conversation: await s.channel() }),
   "send in a channel": async s => ({ to: await s.channel(), text }),
@@ -407,6 +430,11 @@ export const samples: Record<string, Make> = {
   "decide_case": reported({ decision: "dismissed" }),
   "delete_case": reported(),
 
+  "issue_token self-registered": unlessBackendInTenant(selfRegistered()),
+  "import_account self-registered": unlessBackendInTenant(selfRegistered()),
+  "put_user self-registered": unlessBackendInTenant(selfRegistered({ locked: true, changes: { locked: true } })),
+  "put_user adopt": adoption,
+
   "act_for a service": service(),
   "issue_token for a service": service(),
   "put_user for a service": service({ locked: true, changes: { locked: true } }),
@@ -429,7 +457,7 @@ export const samples: Record<string, Make> = {
   "put_profile": fixed({ profile: "spare" }),
   "delete_profile": existing("put_profile", "profile"),
   // All scenes share the app's settings and lists, so these put the defaults.
-  "put_settings": fixed({ registration: "open", presence: "contacts" }),
+  "put_settings": fixed({ registration: "local", presence: "contacts" }),
   "app_words": fixed({ action: "refuse" }),
   "put_app_words": fixed({ action: "refuse", lines: "", http: { bytes: "\n" } }),
 };

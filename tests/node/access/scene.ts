@@ -10,6 +10,7 @@ import { allScopes, bearerOf, boundScopes, memoized, password, unique } from "./
 import type { Encoding } from "./wires.js";
 
 export interface User {
+  /** Empty for an account with a password. */
   id: string;
   name: string;
 }
@@ -27,7 +28,7 @@ export class Scene {
 
   /** `tenant` is empty for none. `settings` are those of the caller's account, if it is a member. */
   constructor(readonly deployment: Deployment, readonly tenant: string, readonly role: Role,
-    readonly settings: Fields = {}) {}
+    readonly settings: Fields = {}, readonly hasPassword = false) {}
 
   http(credential: Credential): HttpClient {
     const client = new HttpClient(this.deployment.node.port, credential);
@@ -57,28 +58,23 @@ export class Scene {
     return (await this.backend()).must<T>(request, fields);
   }
 
-  async newUser(settings: Fields = {}): Promise<User> {
-    const [id, fields] = [unique("user"), { rights: "everything", directory: "staff", ...settings }];
+  async newUser(settings: Fields = {}, hasPassword = false): Promise<User> {
+    const [word, fields] = [unique("user"), { rights: "everything", directory: "staff", ...settings }];
     const changes = Object.fromEntries(Object.keys(fields).map(x => [x, true]));
-    return { id, name: (await this.manage<User>("put_user", { id, ...fields, changes })).name };
+    const { name } = await this.manage<User>("put_user", { [hasPassword ? "name" : "id"]: word, ...fields, changes });
+    if (hasPassword)
+      await this.deployment.operate(`POST /v1/users/@${name}/reset-password`, { password });
+    return { id: hasPassword ? "" : word, name };
   }
 
-  readonly owner = memoized(() => this.newUser());
+  readonly owner = memoized(() => this.newUser({}, this.hasPassword && this.role === "owner"));
   /** A member on whom requests act. */
   readonly peer = memoized(() => this.newUser());
   /** The caller, unless that is the owner or a service. */
-  readonly user = memoized(() => this.newUser(this.settings));
-
-  readonly #withPassword = new Set<User>();
-
-  /** This ends the user's logins, so it must come first. */
-  readonly setPassword = memoized(async (user: User) => {
-    await this.deployment.operate(`POST /v1/users/@${user.name}/reset-password`, { password });
-    this.#withPassword.add(user);
-  });
+  readonly user = memoized(() => this.newUser(this.settings, this.hasPassword));
 
   async newDevice(user: User): Promise<Credential> {
-    const { token } = await (this.#withPassword.has(user)
+    const { token } = await (!user.id
       ? this.http({}).must<{ token: string }>("POST /v1/sessions", { name: user.name, password })
       : this.manage<{ token: string }>("import_account", { id: user.id }));
     return { bearer: bearerOf({ name: user.name, token }) };

@@ -20,6 +20,7 @@ const codes: Record<string, string[]> = {
   "M": ["not_member"],
   "U": ["unknown_user"],
   "N": ["no_request"],
+  "T": ["name_taken"],
   "0": ["no_effect"],
   "Q": ["ok"],
   "x": ["forbidden", "unknown_conversation", "not_member", "unknown_user"],

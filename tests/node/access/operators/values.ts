@@ -94,6 +94,7 @@ const makers: Record<string, Make> = {
     return id;
   },
   user: async (x, site) => newUser(site, await x.get("appId")),
+  namedUser: (_, site) => newUser(site, `@${unique("named")}`),
   lockedUser: async (_, site) => {
     const name = await newUser(site);
     await site.operate(`POST /v1/users/@${name}/lock`);

@@ -42,25 +42,42 @@ async function fileLinks(t: Tenant, port: number, bearer: string) {
   return { seq: message!.seq, url: message!.file.url, avatar_url };
 }
 
-/** Gives the user a password, and uses 14 of the user's 16 devices. */
-export async function userAccesses(t: Tenant, user: Member): Promise<Access[]> {
-  await t.resetPassword(user, password);
-  const [{ id, name }, jwt] = [user, jwtOf(user.id, { tenant: t.name })];
+/** The secrets of the account's owner: a password, or else a JWT and short tokens. */
+export function userAccesses(t: Tenant, { id, name }: Member): Promise<Access[]> {
+  const [kind, secret] = id ? ["JWT", { jwt: jwtOf(id, { tenant: t.name }) }] : ["password", { name, password }];
+  const logins = () => ({
+    [kind]: { ...secret, device: unique("pc") }, [`${kind}, temporary`]: { ...secret, temporary: true },
+  });
+  return loginAccesses(t, logins, async port => bearerOf({
+    name,
+    ...await new HttpClient(port).must<{ token: string }>("POST /v1/sessions", { ...secret, device: unique("pc") }),
+  }), id ? device => t.shortToken(id, device) : undefined);
+}
+
+/** The short tokens and device tokens that this key issues. */
+export function issuedAccesses(t: Tenant, key: Key, { id }: Member): Promise<Access[]> {
+  const backend = new HttpClient(t.nodes[0]!.port, key);
+  const issue = async (what: string, body: object) =>
+    bearerOf(await backend.must(`POST /v1/users/id:${id}/${what}`, body));
+  return loginAccesses(t, () => ({}), () => issue("sessions", {}), device => issue("tokens", { device }));
+}
+
+/** Uses up to 12 of the user's 16 devices. */
+function loginAccesses(t: Tenant, others: () => Record<string, Fields>, deviceToken: (port: number) => Promise<string>,
+  shortToken?: (device?: string) => Promise<string>): Promise<Access[]> {
   return atOtherNodes(t, async (port, encoding) => {
-    const deviceToken = async () => bearerOf({
-      name, ...await new HttpClient(port).must<{ token: string }>("POST /v1/sessions", { jwt, device: unique("pc") }),
-    });
-    const tokens = { "device token": await deviceToken(), "short token": await t.shortToken(id, unique("phone")) };
+    const tokens = {
+      "device token": await deviceToken(port), ...shortToken && { "short token": await shortToken(unique("phone")) },
+    };
     const uses: Uses = {};
     for (const request of ["login", "quiet_login"]) {
       const logins: Record<string, Fields> = {
-        "password": { name, password, device: unique("pc") },
-        "password, temporary": { name, password, temporary: true },
-        "JWT": { jwt, device: unique("pc") },
-        "JWT, temporary": { jwt, temporary: true },
-        "device token": loginFields({ bearer: request === "login" ? await deviceToken() : tokens["device token"] }),
-        "short token": loginFields({ bearer: tokens["short token"] }),
-        "short token, temporary": loginFields({ bearer: await t.shortToken(id) }),
+        ...others(),
+        "device token": loginFields({ bearer: request === "login" ? await deviceToken(port) : tokens["device token"] }),
+        ...shortToken && {
+          "short token": loginFields({ bearer: tokens["short token"] }),
+          "short token, temporary": loginFields({ bearer: await shortToken() }),
+        },
       };
       for (const [kind, fields] of Object.entries(logins)) {
         const socket = await SocketClient.open(port, encoding);

@@ -7,12 +7,10 @@ import { jwtOf } from "../../../../web/test/users.js";
 import { HttpClient } from "../http_client.js";
 import { SocketClient } from "../socket_client.js";
 import { password } from "../values.js";
-import { actingAccesses, basicAccesses, keyAccesses, userAccesses } from "./accesses.js";
+import { actingAccesses, basicAccesses, issuedAccesses, keyAccesses, userAccesses } from "./accesses.js";
 import { expectRevoked } from "./expect_revoked.js";
 import { withLongPolls } from "./long_poll.js";
-import { newSecret, type Key, type Member, type Tenant } from "./tenant.js";
-
-type NewTenant = () => Promise<Tenant>;
+import { newSecret, type Key, type Member, type NewTenant, type Tenant } from "./tenant.js";
 
 export const keyChanges: Record<string, (t: Tenant, key: Key) => Promise<unknown>> = {
   "removing a key": (t, key) => t.removeKey(key),
@@ -44,6 +42,27 @@ export function keyCases(newTenant: NewTenant): void {
       await withLongPolls(t, key, () => expectRevoked(context, t, expected, () => change(t, key)));
     });
 
+  const issuerEnds = {
+    ...keyChanges, "taking the scope act from a key": (t: Tenant, key: Key) => t.applyKey(key, ["users", "send"]),
+  };
+  for (const [name, change] of Object.entries(issuerEnds))
+    test(`${name} ends the tokens that it has issued, and their file links`, async context => {
+      const t = await newTenant();
+      const [key, user] = [await t.addKey(), await t.addMember()];
+      const [ends, others] = [await issuedAccesses(t, key, user), { bearer: await t.shortToken(user.id, "other") }];
+      const stays = await basicAccesses(t, "another key's token", others);
+      await expectRevoked(context, t, { ends, stays, codes: ["retry"] }, () => change(t, key));
+    });
+
+  test("the tokens of a key last as long as its successor does", async context => {
+    const t = await newTenant();
+    const key = await t.addKey();
+    const [tokens, successor] = [await issuedAccesses(t, key, await t.addMember()), await t.addSuccessor(key)];
+    await expectRevoked(context, t, { ends: await basicAccesses(t, "the key", key), stays: tokens },
+      () => t.removeKey(key));
+    await expectRevoked(context, t, { ends: tokens, stays: [], codes: ["retry"] }, () => t.removeKey(successor));
+  });
+
   // With `rooms`, a key may still act for a user, but only within that scope.
   for (const scope of ["import", "rooms"])
     test(`narrowing a key to '${scope}' takes the other scopes from its connections and feeds`, async context => {
@@ -55,15 +74,15 @@ export function keyCases(newTenant: NewTenant): void {
 }
 
 export function userCases(newTenant: NewTenant): void {
-  async function setUp() {
-    const t = await newTenant();
-    const user = await t.addMember();
+  async function setUp(hasPassword: boolean) {
+    const t = await newTenant(hasPassword ? "" : undefined);
+    const user = await t.addMember(hasPassword ? "" : undefined);
     const own = await userAccesses(t, user);
     return { t, user, own, acting: await actingAccesses(t, t.backend.credential, user), others: await bystander(t) };
   }
 
   test("a new password ends all other logins and file links", async context => {
-    const { t, user, own, acting, others } = await setUp();
+    const { t, user, own, acting, others } = await setUp(true);
     const device = await SocketClient.open(t.nodes[0]!.port, "json");
     await device.must("quiet_login", { name: user.name, password, device: "changer" });
     const stays = [...acting, ...others, { name: "the device that changes it", use: () => device.ask("privacy") }];
@@ -72,16 +91,25 @@ export function userCases(newTenant: NewTenant): void {
   });
 
   test("a password reset ends all logins and file links", async context => {
-    const { t, user, own, acting, others } = await setUp();
+    const { t, user, own, acting, others } = await setUp(true);
     await expectRevoked(context, t, { ends: own, stays: [...acting, ...others] },
       () => t.resetPassword(user, "battery staple"));
   });
 
+  test("an adoption ends the password, all logins and file links", async context => {
+    const { t, user, own, acting, others } = await setUp(true);
+    const byPassword = () => new HttpClient(t.nodes[1]!.port).ask("POST /v1/sessions", { name: user.name, password });
+    await expectRevoked(context, t, { ends: own, stays: [...acting, ...others] },
+      () => t.changeUser(user, { adopt: true }));
+    assert.equal((await byPassword()).code, "wrong_credentials");
+  });
+
   for (const [name, lock] of Object.entries(locks))
-    test(`${name} ends all logins and file links, and acting for the user`, async context => {
-      const { t, user, own, acting, others } = await setUp();
-      await expectRevoked(context, t, { ends: [...own, ...acting], stays: others }, () => lock(t, user));
-    });
+    for (const [whose, hasPassword] of [["a user of the app", false], ["a user with a password", true]] as const)
+      test(`${name} ends all logins and file links of ${whose}, and acting for the user`, async context => {
+        const { t, user, own, acting, others } = await setUp(hasPassword);
+        await expectRevoked(context, t, { ends: [...own, ...acting], stays: others }, () => lock(t, user));
+      });
 }
 
 export function tenantCases(newTenant: NewTenant): void {

@@ -7,7 +7,7 @@ import { becomes, eventually } from "../../../../web/test/wait.js";
 import { HttpClient, type Credential } from "../http_client.js";
 import { inSeconds, memoized, password, unique } from "../values.js";
 import { keyChanges, locks } from "./connection_cases.js";
-import type { Key, Member, Tenant } from "./tenant.js";
+import type { Key, Member, NewTenant, Tenant } from "./tenant.js";
 
 interface Cast {
   t: Tenant;
@@ -16,7 +16,8 @@ interface Cast {
 }
 
 const makers = {
-  "a user": async ({ t, user }) => ({ bearer: await t.shortToken(user.id) }),
+  "a user": async ({ t, user }) => ({ bearer: await t.token(user) }),
+  "a user with a password": async ({ t, user }) => ({ bearer: await t.token(user) }),
   "a key": ({ key }) => key,
   "a bound key": ({ t }) => t.addKey({ isBound: true }),
   "Parley-As": ({ key, user }) => ({ ...key, actFor: user.name }),
@@ -57,14 +58,15 @@ const visitor = async (t: Tenant) => new HttpClient(t.nodes[2]!.port, { bearer: 
 const enter = async (t: Tenant, client: HttpClient, look = false) =>
   (await client.ask(`POST /v1/rooms/${t.room}/enter`, { code, look })).code;
 
-export function grantCases(newTenant: () => Promise<Tenant>): void {
+export function grantCases(newTenant: NewTenant): void {
   const refusals = memoized(async () => watchRefusals(await newTenant()));
 
   /** Starts over with a longer lead if the machine was too slow to make the change well before the message is due. */
   async function prepare(maker: Maker, change: Change) {
     for (let lead = 3 * boundSeconds; ; lead *= 2) {
-      const t = await newTenant();
-      const [cast, guest] = [{ t, user: await t.addMember(), key: await t.addKey() }, await visitor(t)];
+      const none = maker === "a user with a password" ? "" : undefined;
+      const t = await newTenant(none);
+      const [cast, guest] = [{ t, user: await t.addMember(none), key: await t.addKey() }, await visitor(t)];
       const client = new HttpClient(t.nodes[1]!.port, await makers[maker](cast));
       await client.must(`POST /v1/rooms/${t.room}/links`, { code });
       assert.equal(await enter(t, guest, true), "ok");
@@ -93,10 +95,9 @@ export function grantCases(newTenant: () => Promise<Tenant>): void {
   for (const [name, change] of Object.entries(keyChanges))
     check(name, ["a key", "Parley-As"], "sent", "ok", x => change(x.t, x.key));
   check("removing a key", ["Parley-As for a confined user"], "sent", "ok", x => x.t.removeKey(x.key));
-  check("a password reset", ["a user"], "sent", "ok", x => x.t.resetPassword(x.user, password));
-  check("a new password", ["a user"], "sent", "ok", async ({ t, user }) => {
-    await t.resetPassword(user, password);
-    await new HttpClient(t.nodes[0]!.port, { bearer: await t.shortToken(user.id) })
+  check("a password reset", ["a user with a password"], "sent", "ok", x => x.t.resetPassword(x.user, password));
+  check("a new password", ["a user with a password"], "sent", "ok", async ({ t, user }) => {
+    await new HttpClient(t.nodes[0]!.port, { bearer: await t.token(user) })
       .must("PUT /v1/me/password", { old: password, new: "battery staple" });
   });
   for (const [name, lock] of Object.entries(locks))

@@ -1,4 +1,4 @@
-// A tenant in a cluster. All of its changes go through the first node.
+// A tenant in a cluster, or with an empty name the users outside of tenants. All changes go through the first node.
 
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { writeFileSync } from "node:fs";
 import type { Node } from "../../../../web/test/node.js";
 import { becomes, eventually } from "../../../../web/test/wait.js";
 import { HttpClient } from "../http_client.js";
-import { bearerOf, boundScopes, memoized, unique } from "../values.js";
+import { bearerOf, boundScopes, memoized, password, unique } from "../values.js";
 
 export interface Key {
   service: string;
@@ -17,31 +17,35 @@ export interface Key {
 }
 
 export interface Member {
+  /** Empty for an account with a password. */
   id: string;
   name: string;
 }
 
 export const newSecret = (service: string): string => `parley_sk_${service}~${randomBytes(32).toString("hex")}`;
 
+export type NewTenant = (name?: string) => Promise<Tenant>;
+
 export class Tenant {
-  readonly name = unique("north");
   readonly backend: HttpClient;
   room = "";
 
-  private constructor(readonly nodes: Node[], readonly vendorKey: string) {
+  private constructor(readonly nodes: Node[], readonly vendorKey: string, readonly name: string) {
     this.backend = new HttpClient(nodes[0]!.port, { bearer: vendorKey, tenant: this.name });
   }
 
-  static async create(nodes: Node[], vendorKey: string): Promise<Tenant> {
-    const tenant = new Tenant(nodes, vendorKey);
+  static async create(nodes: Node[], vendorKey: string, name = unique("north")): Promise<Tenant> {
+    const tenant = new Tenant(nodes, vendorKey, name);
     await tenant.open();
     return tenant;
   }
 
   /** Creates the tenant and its room, also after a deletion. Members may invite. */
   async open(): Promise<void> {
-    await this.backend.must(`PUT /v1/tenants/${this.name}`, {});
-    this.room = (await this.#create<{ room: string }>("PUT /v1/rooms/key:class", { title: "class" })).room;
+    if (this.name)
+      await this.backend.must(`PUT /v1/tenants/${this.name}`, {});
+    const key = this.name ? "class" : unique("class");
+    this.room = (await this.#create<{ room: string }>(`PUT /v1/rooms/key:${key}`, { title: "class" })).room;
     await this.backend.must(`PATCH /v1/rooms/${this.room}`, { inviters: "member" });
   }
 
@@ -59,14 +63,23 @@ export class Tenant {
     return eventually(() => this.nodes[0]!.parleyctl("--json", ...command));
   }
 
+  /** With an empty id the account gets a password. That works only outside of tenants. */
   async addMember(id = unique("user")): Promise<Member> {
-    const { name } = await this.#create<Member>(`PUT /v1/users/id:${id}`, {});
+    const { name } = await this.#create<Member>(`PUT /v1/users/${id ? `id:${id}` : `@${unique("own")}`}`, {});
     await this.#create(`POST /v1/rooms/${this.room}/members`, { members: [name] });
+    if (!id)
+      await this.resetPassword({ id, name }, password);
     return { id, name };
   }
 
-  changeUser({ id }: Member, fields: object): Promise<void> {
-    return this.backend.must(`PUT /v1/users/id:${id}`, fields);
+  changeUser({ id, name }: Member, fields: object): Promise<void> {
+    return this.backend.must(`PUT /v1/users/${id ? `id:${id}` : `@${name}`}`, fields);
+  }
+
+  /** A token from the owner of the account. */
+  async token({ id, name }: Member): Promise<string> {
+    return id ? this.shortToken(id)
+      : bearerOf(await new HttpClient(this.nodes[0]!.port).must("POST /v1/sessions", { name, password }));
   }
 
   async shortToken(id: string, device?: string): Promise<string> {
@@ -83,6 +96,12 @@ export class Tenant {
       "--scope", ...boundScopes);
     const bearer = (JSON.parse(output) as { key: string }).key;
     return { service, name, isBound, bearer, ...!isBound && { tenant: this.name } };
+  }
+
+  async addSuccessor({ service, name }: Key): Promise<Key> {
+    const next = unique("key");
+    const output = await this.parleyctl("key", "add", service, next, "--successor-of", name, "--scope", ...boundScopes);
+    return { service, name: next, isBound: false, bearer: (JSON.parse(output) as { key: string }).key };
   }
 
   async removeKey({ service, name }: Key): Promise<void> {
