@@ -70,7 +70,7 @@ class Node:
         """Waits until all shards have a leader, and the node has the newest format."""
         deadline = time.monotonic() + PATIENCE
         while (self.ask("GET", "/readyz").status != 200
-               or "settings" not in self.insist("GET", "/v1/limits").json["features"]):
+               or "safe_defaults" not in self.insist("GET", "/v1/limits").json["features"]):
             assert time.monotonic() < deadline, "the node did not become ready"
             time.sleep(0.02)
 

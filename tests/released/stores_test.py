@@ -90,6 +90,9 @@ class Format10(Case):
     def assert_whole(self, deployment: Deployment) -> None:
         """It also accepts a message from a stored API key, and its recipient reads that."""
         self.assert_unchanged(read_all(deployment, self.disk_format), deployment.seen)
+        node = deployment.nodes[0]
+        settings = Client(deployment, f"service~{node.secret('service.token')}").get("/v1/settings")
+        self.assertEqual(settings["registration"], "closed" if self.disk_format >= 14 else "local")
         shop = Client(deployment, deployment.kept["key"])
         shop.call("POST", "/v1/conversations/@bob/messages", {"text": "shipped"})
         bob = Client(deployment, deployment.kept["who"]["bob"])

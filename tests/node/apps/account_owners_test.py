@@ -10,8 +10,9 @@ from webhook_receiver import wait_for
 
 class Owners(Audited):
     def setUp(self):
-        self.start_node(*self.jwt_options())
+        self.start_node()
         self.ada = self.node.register("ada")
+        self.restart(*self.jwt_options())  # These turn registration off.
 
     def logins_of_the_app(self, name):
         return ((self.key, f"POST users/@{name}/tokens", {}),
@@ -42,9 +43,12 @@ class Owners(Audited):
         self.does(self.ada, "GET me")
 
     def test_nobody_registers_an_account_of_the_app(self):
-        for number in range(3):
-            name = f"bob{number}"
+        names = ["bob", "cyd", "dan"]
+        for number, name in enumerate(names):
             self.does(*self.logins_of_the_app(name)[number])
+        self.node.options = ()
+        self.restart()
+        for name in names:
             self.refused("name_taken", "", "POST users", {"name": name, "password": PASSWORD})
             self.assertFalse(self.is_self_registered(name))
 
@@ -77,8 +81,7 @@ class Owners(Audited):
         self.stream(phone.token)
 
     def test_adoption_needs_the_scope_users(self):
-        for token in (self.ada, add_key(self.node, "act", "rooms", "read"),
-                      self.node.register("mal")):
+        for token in self.ada, self.user().token, add_key(self.node, "act", "rooms", "read"):
             self.refused("forbidden", token, "PUT users/@ada", {"adopt": True})
         self.assertTrue(self.is_self_registered("ada"))
         self.does(add_key(self.node, "users"), "PUT users/@ada", {"adopt": True})

@@ -29,7 +29,7 @@ class OneNode(Requests):
 
     def state(self) -> list[Any]:
         return [self.does(self.key, "PUT users/id:ada", {}, 200),
-                self.does(self.key, "PUT rooms/key:order", {"title": "car"}, 200)]
+                self.does(self.key, "PUT rooms/key:order", {"title": "bike"}, 200)]
 
     def assert_nothing_is_lost(self) -> None:
         self.assertEqual(self.state(), self.before)
@@ -105,7 +105,7 @@ class RacingKeys(ClusterApp):
         keys = [self.add_key(f"shop{i}", "rooms") for i in range(8)]
 
         def put(racer: int, number: int) -> Answer:
-            request = ("PUT", f"/v1/rooms/key:{number}", {"title": f"by {racer}"}, keys[racer])
+            request = ("PUT", f"/v1/rooms/key:{number}", {"title": "raced"}, keys[racer])
             together.wait()
             if (racer, number) == (7, count // 3):
                 self.nodes[2].kill()
@@ -120,9 +120,7 @@ class RacingKeys(ClusterApp):
             self.assertEqual([x.json for x in answers], [room] * 8)
             # The answer to the winner may be lost with the node.
             self.assertLessEqual([x.status for x in answers].count(201), 1)
-            self.assertEqual([(x["event_kind"], x["sender"])
-                              for x in self.history(self.key, room["room"])],
-                             [("created", room["title"].replace("by ", "shop"))])
+            self.assertEqual(self.events(self.key, room["room"]), ["created"])
         self.assertCountEqual([x["key"] for x in self.all_of(self.key, "rooms", "rooms")],
                               map(str, range(count)))
 

@@ -273,7 +273,7 @@ class People(Room):
             self.assertEqual(self.node.ask("GET", url).bytes, picture)
 
     def test_unknown_and_closed_accounts_are_left_out(self) -> None:
-        self.does(self.ada.token, "DELETE me")
+        self.does(self.key, f"DELETE users/{self.ada.id}")
         self.assertEqual(list(self.people(
             self.bob.token, f"GET people?names={self.ada.name},nobody,{self.bob.name}")),
             [self.bob.name])

@@ -261,7 +261,7 @@ class Users(App):
         self.assertTrue(locked[ada.name])
         for _ in range(2):
             self.does(self.key, f"PUT users/{ada.id}", {"locked": False})
-        self.does(ada.token, "DELETE me")
+        self.does(self.key, f"DELETE users/{ada.id}")
         got.next_of_type("user.deleted")
         self.assertEqual([x["type"] for x in got.events],
                          ["user.locked", "user.unlocked", "user.deleted"])
@@ -313,7 +313,7 @@ class Users(App):
 
     def test_a_closed_id_stays_closed(self) -> None:
         ada = self.user()
-        self.does(ada.token, "DELETE me")
+        self.does(self.key, f"DELETE users/{ada.id}")
         self.refused("name_taken", self.key, f"PUT users/{ada.id}", {"locked": False})
         self.refused("name_taken", self.key, f"POST users/{ada.id}/sessions", {})
         self.refused("unknown_user", self.key, "GET me", Parley_As=ada.id)

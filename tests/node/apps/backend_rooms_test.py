@@ -8,25 +8,23 @@ from webhook_receiver import wait_for
 
 
 class ManagedRooms(App):
-    def test_put_creates_a_room_once_whatever_the_body_and_the_api_key(self) -> None:
-        ada, bob, path = self.user(), self.user(), f"rooms/key:{unique('order')}"
+    def test_put_creates_a_room_once_whatever_the_api_key(self) -> None:
+        ada, path = self.user(), f"rooms/key:{unique('order')}"
         made = self.does(self.key, f"PUT {path}", {
             "title": "bike", "members": [ada.id], "access": "open", "history": "shared"}, 201)
         self.assertEqual([made[x] for x in ("title", "access", "live", "history", "managed")],
                          ["bike", "open", False, "shared", True])
         other = add_key(self.node, "rooms", service="office")
-        self.assertEqual(self.does(other, f"PUT {path}", {"title": "car", "members": [bob.id]},
-                                   200), made)
+        self.assertEqual(self.does(other, f"PUT {path}", {"title": "bike"}, 200), made)
         self.assertEqual(self.does(self.key, f"GET {path}"), made)
         self.assertEqual(self.roles(made["room"]), {ada.name: "member"})
         self.assertEqual(self.events(self.key, made["room"]), ["created"])
 
     def test_put_needs_a_key_and_a_good_body(self) -> None:
-        room = self.managed_room()
-        for path in (room, "0" * 31 + "1"):
-            self.assertIn("key:", self.refused("malformed", self.key, f"PUT rooms/{path}",
-                                               {"title": "t"}))
-        for body in ({}, {"title": "t", "history": "some"}, {"title": "t", "colour": "red"}):
+        for path, body in (("0" * 31 + "1", {"title": "t"}), ("key:bad", {})):
+            self.assertIn("key:", self.refused("unknown_conversation", self.key,
+                                               f"PUT rooms/{path}", body))
+        for body in ({"title": "t", "history": "some"}, {"title": "t", "colour": "red"}):
             self.refused("malformed", self.key, "PUT rooms/key:bad", body)
         self.refused("unknown_conversation", self.key, "GET rooms/key:bad")
 
@@ -335,7 +333,7 @@ class DeletedRooms(App):
         self.node.start()
 
         def is_deleted() -> bool:
-            said = self.ask(self.key, "PUT rooms/key:old", {"title": "second"})
+            said = self.ask(self.key, "PUT rooms/key:old", {"title": "first"})
             if said.status == 200:
                 self.assertEqual((said.json["dissolved"], said.json["key"]), (True, "old"))
             self.assertNotEqual(said.status, 201)

@@ -160,13 +160,40 @@ class Guests(Tenants):
         self.send(self.key, self.guest.id, "paid")
         self.send(self.guest.token, "@shop", "thanks")
 
-    def test_a_guest_joins_open_rooms_and_uses_links(self) -> None:
-        hall, club = self.room_of(self.ada, access="open"), self.room_of(self.ada)
-        code = self.does(self.ada.token, f"POST rooms/{club}/links")["links"][0]["code"]
-        self.does(self.guest.token, f"PUT rooms/{hall}/members/me")
-        self.does(self.guest.token, f"POST rooms/{club}/enter", {"code": code})
-        for room in (hall, club):
-            self.assertIn(self.guest.name, self.roles(room))
+    def test_a_guest_neither_finds_nor_reads_nor_joins_an_open_room(self) -> None:
+        kind, guest = unique("type"), self.user(confined=True, directory="staff")
+        configure = add_key(self.node, "configure")
+        self.does(configure, f"PUT room-types/{kind}",
+                  {"roles": [{"name": "audience", "can": []}], "watcher_role": "audience"})
+        hall = self.managed_room(access="open", history="shared", directory="staff", type=kind)
+        routes = ("GET directory/people?prefix=ada", "GET directory/rooms?prefix=order",
+                  "GET directory/open-rooms", f"GET conversations/{hall}/messages",
+                  f"PUT rooms/{hall}/members/me")
+        for route in routes:
+            self.assertIn(self.ask(guest.token, route).status, (403, 404), route)
+        self.assertIn("error", self.stream(guest.token).ask("watch", conversation=hall))
+
+        self.does(configure, "PUT rights-profiles/visitor",
+                  {"allow": ["join_rooms", "search_people"]})
+        visitor = self.user(confined=True, directory="staff", rights="visitor")
+        for route in routes:
+            self.does(visitor.token, route)
+
+    def test_only_the_link_of_a_backend_admits_a_guest(self) -> None:
+        club, desk = self.room_of(self.ada), self.managed_room()
+        for token, room, fields, admits in ((self.ada.token, club, {}, False),
+                                            (self.key, club, {"Parley_As": self.ada.id}, True),
+                                            (self.key, desk, {}, True)):
+            code = self.does(token, f"POST rooms/{room}/links", **fields)["links"][0]["code"]
+            self.ask(self.guest.token, f"POST rooms/{room}/enter", {"code": code})
+            self.assertEqual(self.guest.name in self.roles(room), admits, fields)
+
+    def test_an_invitation_of_a_user_does_not_admit_somebody_who_is_confined_later(self) -> None:
+        bob, club = self.user(), self.room_of(self.ada)
+        self.does(bob.token, "PATCH me/privacy", {"add": "contacts"})
+        self.does(self.ada.token, f"POST rooms/{club}/members", {"members": [bob.name]})
+        self.does(self.key, f"PUT users/{bob.id}", {"confined": True})
+        self.refused("forbidden", bob.token, f"PUT rooms/{club}/members/me")
 
     def test_derived_names_work_in_profiles_presence_blocks_and_reports(self) -> None:
         name = self.user().name

@@ -4,7 +4,7 @@ import unittest
 import urllib.parse
 from typing import Any
 
-from app_backend import App
+from app_backend import App, add_key
 
 PLACE = {"latitude": 1.0, "longitude": 2.0}
 
@@ -52,6 +52,26 @@ class Edits(App):
         for number in (seq, *(x["seq"] for x in edits)):
             self.refused("unknown_file", late.token,
                          f"GET conversations/{self.room}/messages/{number}/file")
+
+    def test_an_earlier_version_is_only_for_those_who_could_read_it_then(self) -> None:
+        def seen(token: str) -> list[str]:
+            pages = repr([self.does(token, f"GET {at}/{seq}/versions"), self.history(token, room)])
+            return [x for x in ("alpha", "bravo", "charlie") if x in pages]
+        self.does(add_key(self.node, "configure"), "PUT room-types/stream",
+                  {"roles": [{"name": "audience", "can": []}], "watcher_role": "audience"})
+        room = self.managed_room(self.ada, self.bob, type="stream", access="open", history="shared")
+        at, middle, late, admin = f"conversations/{room}/messages", *(self.user() for _ in "abc")
+        seq = self.send(self.ada.token, room, "alpha")
+        for text, users in ("bravo", [middle]), ("charlie", [late, admin]):
+            self.does(self.ada.token, f"PATCH {at}/{seq}", {"text": text})
+            self.does(self.key, f"POST rooms/{room}/members", {"members": [x.id for x in users]})
+        self.does(self.key, f"PATCH rooms/{room}/members/{admin.id}", {"role": "admin"})
+        viewer = self.does(self.key, "POST viewer-tokens", {"rooms": [room]})
+        for token in self.ada.token, self.bob.token, admin.token, self.key:
+            self.assertEqual(seen(token), ["alpha", "bravo", "charlie"])
+        self.assertEqual(seen(middle.token), ["bravo", "charlie"])
+        for token in late.token, self.user().token, f"{viewer['name']}~{viewer['token']}":
+            self.assertEqual(seen(token), ["charlie"])
 
     def test_another_list_of_attachments_is_refused(self) -> None:
         a, b, c = self.a, self.b, self.c

@@ -14,8 +14,6 @@ from app_backend import DERIVED_NAME, SCOPES, App, Stream, add_key, unique
 from http_node import BIN, PATIENCE, exchange
 from webhook_receiver import wait_for
 
-PASSWORD = "correct horse"
-
 
 class ShortTokens(App):
     def issue(self, user: str, **fields: Any) -> str:
@@ -65,7 +63,7 @@ class ShortTokens(App):
     def test_services_and_locked_or_closed_accounts_get_no_token(self) -> None:
         locked, closed = self.user(), self.user()
         self.does(self.key, f"PUT users/{locked.id}", {"locked": True})
-        self.does(closed.token, "DELETE me")
+        self.does(self.key, f"DELETE users/{closed.id}")
         for code, user in (("forbidden", "@shop"), ("forbidden", "@service"), ("locked", locked.id),
                            ("name_taken", closed.id), ("bad_name", "id:")):
             self.refused(code, self.key, f"POST users/{user}/tokens", {})
@@ -100,14 +98,12 @@ class ShortTokens(App):
         ends = {
             "lock": lambda: [self.node.order(name, x) for x in ("lock", "unlock")],
             "revoke": lambda: self.does(token, f"DELETE devices/{other['device']}"),
-            "logout": lambda: self.does(token, "DELETE sessions/current"),
-            "password": lambda: self.does(token, "PUT me/password",
-                                          {"old": PASSWORD, "new": "battery staple"})}
+            "logout": lambda: self.does(token, "DELETE sessions/current")}
         for how, end in ends.items():
             with self.subTest(how):
                 name = unique("ada")
-                token, short = self.node.register(name), self.issue(f"@{name}", device="phone")
-                other = self.does("", "POST sessions", {"name": name, "password": PASSWORD})
+                token, short = self.node.account(name), self.issue(f"@{name}", device="phone")
+                other = self.does(self.key, f"POST users/@{name}/sessions", {})
                 end()
                 self.assertEqual(self.log_in(short), "wrong_credentials")
                 self.assertIn("device", self.log_in(self.issue(f"@{name}")))

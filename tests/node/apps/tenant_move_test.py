@@ -39,7 +39,7 @@ class Moves(Transfers, Tenants):
         ada = self.user_in("north", "7", display_name="Ada", rights="pupil")
         tom = self.user_in("north", "8", display_name="Tom")
         self.user_in("north", "9", display_name="Uma")
-        seventh = self.within("north", "PUT rooms/key:7b/roster", {
+        seventh = self.within("north", "PUT rooms/key:7b", {
             "title": "7b", "type": "class",
             "members": [{"user": ada.id}, {"user": tom.id, "app_role": "teacher"}]})["room"]
         self.within("north", f"POST rooms/{seventh}/outsiders", {"outsiders": [support.id]})
@@ -149,7 +149,7 @@ class OneNode(Moves):
         self.does(self.key, "PUT room-types/hall",
                   {"roles": [{"name": "guest", "can": ["leave"], "rank": 5}]})
         ada = self.user_in("north", "7")
-        hall = self.within("north", "PUT rooms/key:hall/roster", {
+        hall = self.within("north", "PUT rooms/key:hall", {
             "title": "Hall", "type": "hall", "access": "open",
             "members": [{"user": ada.id, "app_role": "guest"}]})["room"]
         self.does(ada.token, f"DELETE rooms/{hall}/members/me")

@@ -139,8 +139,8 @@ class Skipping(SharedNode):
         self.send(self.ada.token, room, "one")
         self.does(self.key, f"POST rooms/{room}/members", {"members": [self.bob.name]})
         self.does(self.key, f"PATCH rooms/{room}", {"title": "new"})
-        self.does(self.key, f"PUT rooms/{room}/roster", {
-            "title": "new", "members": [{"user": self.ada.id}]})
+        self.does(self.key, f"PUT rooms/{room}", {
+            "title": "new", "members": [self.ada.id], "exact_members": True})
         self.send(self.ada.token, room, "two")
 
         def shown(skip):

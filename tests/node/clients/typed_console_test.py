@@ -22,7 +22,8 @@ class Console(sealed_clients_test.Town):
 
     def set_roster(self, *pupils: str) -> None:
         members = [{"user": "ada", "app_role": "teacher"}, *({"user": x} for x in pupils)]
-        self.put("rooms/key:7b/roster", {"title": "7b", "type": "class", "members": members})
+        self.put("rooms/key:7b", {"title": "7b", "type": "class", "members": members,
+                                  "exact_members": True})
 
     def test_the_sender_sees_the_masked_text(self) -> None:
         self.assertIn("**** it", self.ada.console("/room 7b", "darn it"))

@@ -36,6 +36,18 @@ class Node:
         line = self.process.stdout.readline()
         self.port = int(re.search(r"127\.0\.0\.1:(\d+)", line)[1])
 
+    def open_registration(self):
+        """Over TLS, with the service token."""
+        data = f"{self.place.name}/data"
+        trust = ssl.create_default_context(cafile=f"{data}/tls.cert")
+        trust.check_hostname = False
+        with open(f"{data}/service.token", encoding="utf-8") as file:
+            request = urllib.request.Request(
+                f"https://127.0.0.1:{self.port}/v1/settings", b'{"registration": "open"}',
+                {"Authorization": f"Bearer service~{file.read().strip()}",
+                 "Content-Type": "application/json"}, method="PUT")
+        urllib.request.urlopen(request, timeout=PATIENCE, context=trust).close()
+
     def stop(self):
         self.process.send_signal(signal.SIGTERM)
 
@@ -232,6 +244,7 @@ class WebTest(unittest.IsolatedAsyncioTestCase):
 
     async def test_a_browser_speaks_tls(self):
         with Node("--tls-self-signed") as node:
+            node.open_registration()
             trust = ssl.create_default_context(cafile=f"{node.place.name}/data/tls.cert")
             trust.check_hostname = False
             async with Browser(node.port, ssl=trust) as ada:
@@ -241,6 +254,7 @@ class WebTest(unittest.IsolatedAsyncioTestCase):
         with Node("--tls-self-signed", "--web-listen", "127.0.0.1:0",
                   "--trusted-proxy", "127.0.0.1") as node:
             port = int(re.search(r":(\d+)", node.process.stdout.readline().split("//")[1])[1])
+            node.open_registration()
             async with Browser(port, origin=f"http://127.0.0.1:{port}",
                                extra_headers={"X-Forwarded-For": "203.0.113.5"}) as ada:
                 await ada.register("ada")

@@ -20,7 +20,7 @@ LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions
             "GET /v1/users/{name}/blocks", "POST /v1/imports", "GET /v1/chats",
             "GET /v1/conversations/{conversation}/export", "POST /v1/feeds/{feed}/pull",
             "POST /v1/feeds/{feed}/settle", "PUT /v1/me/push", "PUT /v1/rooms/{room}/pins/{seq}",
-            "GET /v1/tenants", "GET /v1/rights", "PUT /v1/rooms/{room}/roster",
+            "GET /v1/tenants", "GET /v1/rights",
             "POST /v1/rooms/{room}/outsiders", "GET /v1/cases",
             "GET /v1/conversations/{conversation}/cases/{seq}",
             "POST /v1/conversations/{conversation}/cases/{seq}/decision", "GET /v1/active-rooms",
@@ -32,7 +32,7 @@ LEFT_OUT = {"GET /v1/users/{name}/online-times", "POST /v1/users/{name}/sessions
             "POST /v1/users/{name}/deactivate", "POST /v1/users/{name}/reactivate",
             "GET /v1/conversations/{conversation}/deletion", "GET /v1/directory/open-rooms",
             "POST /v1/viewer-tokens", "DELETE /v1/rooms/{room}/live-messages/{member}",
-            "PUT /v1/rooms/{room}/settings", "PUT /v1/settings", "GET /v1/settings",
+            "PUT /v1/settings", "GET /v1/settings",
             "GET /v1/settings/words/{action}",
             *(x.format("/v1/conversations/{conversation}/messages/{seq}") for x in (
                 "PUT {}/vote", "POST {}/end-poll", "PUT {}/reminder", "DELETE {}/reminder"))}

@@ -213,7 +213,7 @@ class Walk(unittest.TestCase):
                        name="id:7")["name"]
         self.go(key, f"PUT {ROOM}", {"title": "bike", "members": [name, "ada"], "access": "open",
                                      "directory": "shop"}, room="key:order-17")
-        self.go(key, f"PUT {ROOM}/settings", {"title": "bike", "slow": 5}, room="key:order-17")
+        self.go(key, f"PUT {ROOM}", {"title": "bike", "slow": 5}, room="key:order-17")
         zoe = f"{name}~" + self.go(key, "POST /v1/users/{name}/tokens", name=f"@{name}")["token"]
         room = self.go(zoe, "GET /v1/directory/rooms", prefix="bi")["rooms"][0]["room"]
         self.go(self.ada, f"GET {ROOM}", room=room)
@@ -254,7 +254,7 @@ class Walk(unittest.TestCase):
         self.go(self.key, "GET /v1/words/{action}", action="mask", type="class")
         office = self.node.ctl("key", "add", "office", "web", "--tenant", north,
                                "--scope", "rooms")["key"]
-        room = self.go(office, f"PUT {ROOM}/roster", {"title": "7b", "members": []},
+        room = self.go(office, f"PUT {ROOM}", {"title": "7b", "members": [], "exact_members": True},
                        room="key:7b")["room"]
         said = self.node.ask("POST", f"/v1/rooms/{room}/outsiders", {"outsiders": ["bob"]},
                              self.key, Parley_Tenant=north)

@@ -166,6 +166,17 @@ class ThreeNodes(unittest.TestCase):
         self.assertEqual((said.status, said.json["retryable"]), (503, True))
         self.assertEqual(ctl(lone, "cluster", "status").returncode, 0)
 
+    def test_status_fails_while_no_shard_has_a_leader(self):
+        lone = self.nodes[0]
+        wait_for(lambda: ctl(lone, "status").returncode == 0)
+        for node in self.nodes[1:]:
+            node.kill()
+            self.addCleanup(node.start)
+        said, = wait_for(lambda: (x := ctl(lone, "status")).returncode != 0 and [x])
+        self.assertEqual(said.returncode, 1)
+        self.assertIn("no shard has a leader", said.stderr)
+        self.assertTrue(said.stdout)
+
     def test_only_a_terminal_is_asked_before_what_cannot_be_undone(self):
         node, room = self.nodes[0], self.room()
         node.account("doomed")

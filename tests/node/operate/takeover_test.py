@@ -331,7 +331,7 @@ class GoingBack(Case):
         put("unchanged", suspended=True)
         put("north")
         put("west")
-        put("west", delete_after_days=1)
+        put("west/deletion", after_days=1)
         moment = self.ship(original, "early")
         set_scopes("send")
         original.ctl("webhook", "remove", str(removed), "--yes")
@@ -339,7 +339,7 @@ class GoingBack(Case):
         succeed(original, "DELETE", f"/v1/conversations/{room}", None, key)
         succeed(original, "PUT", "/v1/users/id:7", {"locked": True}, key)
         put("north", suspended=True)
-        put("west", suspended=False)
+        succeed(original, "DELETE", "/v1/tenants/west/deletion", None, key)
         self.ship(original, "later")
         original.kill()
 

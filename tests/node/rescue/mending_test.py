@@ -95,7 +95,7 @@ class Halves(Rescues):
         self.contact(self.bob, "accept", ada)
         self.send(ada.token, self.bob.id, "friends")
         self.contact(ada, "block", self.dan)
-        self.does(self.eve.token, "DELETE me")
+        self.does(self.key, f"DELETE users/{self.eve.id}")
         operating.insist(self.node, "erase", "file", hashlib.sha256(b"banned").hexdigest(),
                          "--reason", "order", "--yes")
         for _ in range(20):

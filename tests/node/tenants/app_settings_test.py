@@ -15,7 +15,7 @@ from webhook_receiver import wait_for
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs/build/settings.md"
 TEAM_APP = re.search(r"```toml\n(.*?)```", PAGE.read_text(), re.S)[1]
-DEFAULTS = {"registration": "open", "presence": "contacts", "search": False}
+DEFAULTS = {"registration": "local", "presence": "contacts", "search": False}
 STRANGER = {"name": "mal", "password": "correct horse"}
 
 
@@ -114,8 +114,9 @@ class OverTheApi(Settings):
         early = self.room_in(self.key, name="early")
         self.put(directory="team", room_type=usual)
         ada, stranger, north = self.user(), self.registered("mal"), self.tenant()
-        self.does(self.key, "PUT rooms/key:early/roster", {"title": "t", "members": []})
-        listed = self.does(self.key, "PUT rooms/key:new/roster", {"title": "t", "members": []})
+        self.does(self.key, "PUT rooms/key:early", {"title": "t", "members": []})
+        listed = self.does(self.key, "PUT rooms/key:new",
+                           {"title": "t", "members": [], "exact_members": True})
         for room, expected in ((early, (None, None)), (listed["room"], (usual, "team")),
                                (self.room_in(self.key), (usual, "team")),
                                (self.room_in(self.key, type=other, directory="b"), (other, "b")),

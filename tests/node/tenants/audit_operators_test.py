@@ -18,11 +18,12 @@ class OfOperators(Kills):
         seq = self.send(ada.token, room, "hello")
         self.send(eve.token, room, "hello")
         file = self.does(bob.token, "POST files", b"a picture")["sha256"]
+        self.does(self.desk, "PUT users/@cyd", {})
         self.skip_records()
         for action, target, *words in (
                 ("admin-lock", f"user {ada.name}", "lock", ada.name),
                 ("admin-lock", f"user {ada.name}", "unlock", ada.name),
-                ("admin-reset-password", f"user {ada.name}", "reset-password", ada.name),
+                ("admin-reset-password", "user cyd", "reset-password", "cyd"),
                 ("admin-erase-messages", f"conversation {room}",
                  "erase", "message", room, str(seq), "--yes", "--hide-only"),
                 ("admin-erase-user", f"user {eve.name}",

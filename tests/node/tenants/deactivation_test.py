@@ -28,19 +28,21 @@ class Access(Activation):
         return f"{name}~{self.does(self.key, f'POST users/@{name}/tokens', {})['token']}"
 
     def test_no_login_works_and_none_reactivates(self):
-        token, short = self.node.register("ada"), self.short_token("ada")
+        token, short = self.node.account("ada"), self.short_token("ada")
+        self.node.register("bob")
         self.restart(*self.jwt_options())  # These turn registration off.
         acting = self.stream(self.key, "quiet_login")
         self.assertNotIn("error", acting.ask("act_for", name="ada"))
         streams = [self.stream(token), self.stream(token, "quiet_login"), self.stream(short)]
         for _ in range(2):
             self.deactivate(self.key, "@ada")
+        self.deactivate(self.key, "@bob")
         for stream in *streams, acting:
             stream.end()
         for each in token, short:  # A node remembers a token for some seconds, as with a lock.
             wait_for(lambda x=each: self.ask(x, "GET me").status != 200)
 
-        logins = {"name": "ada", "password": PASSWORD}, {"jwt": signed(JWT_SECRET, sub="ada")}
+        logins = {"name": "bob", "password": PASSWORD}, {"jwt": signed(JWT_SECRET, sub="ada")}
         for _ in range(2):
             for login in logins:
                 self.refused("locked", "", "POST sessions", login)
@@ -52,11 +54,11 @@ class Access(Activation):
             for body in {}, {"locked": False}, {"display_name": "Ada"}:
                 self.assertTrue(self.does(self.key, "PUT users/@ada", body)["deactivated"])
             self.node.ctl("unlock", "ada")
-            self.assertEqual(self.deactivated(self.key), ["ada"])
+            self.assertCountEqual(self.deactivated(self.key), ["ada", "bob"])
             self.restart()
 
-        for _ in range(2):
-            self.reactivate(self.key, "@ada")
+        for user in "@ada", "@ada", "@bob":
+            self.reactivate(self.key, user)
         self.assertEqual(self.deactivated(self.key), [])
         self.does(token, "GET me")
         for login in logins:

@@ -67,7 +67,6 @@ class Schedules(Audited, OwnNode):
     def test_an_unknown_tenant_is_not_created(self):
         for route, body in (("PUT tenants/typo/deletion", {"after_days": 30}),
                             ("DELETE tenants/typo/deletion", None),
-                            ("PUT tenants/typo", {"delete_after_days": 30}),
                             ("GET tenants/typo", None)):
             self.assertEqual(self.ask(self.key, route, body).status, 404, route)
         self.assertEqual(self.does(self.key, "PUT tenants/typo", {})["state"], "active")
@@ -80,12 +79,9 @@ class Schedules(Audited, OwnNode):
             self.refused("forbidden", token, f"DELETE {DELETION}")
         self.assertEqual(self.north()["state"], "active")
 
-    def test_the_released_put_keeps_the_date_too(self):
-        first = self.does(self.key, "PUT tenants/north", {"delete_after_days": 30})
-        self.assertEqual(self.does(self.key, "PUT tenants/north", {"delete_after_days": 30}), first)
-        self.assertEqual(self.does(self.key, f"GET {DELETION}")["delete_at"], first["delete_at"])
-        self.assertEqual(self.schedule(30)["delete_at"], first["delete_at"])
-        self.assertEqual(self.does(self.key, f"DELETE {DELETION}")["state"], "active")
+    def test_the_tenants_put_schedules_no_deletion(self):
+        self.refused("malformed", self.key, "PUT tenants/north", {"delete_after_days": 30})
+        self.assertEqual(self.north()["state"], "active")
 
     def test_a_deletion_that_has_begun_cannot_be_changed(self):
         def codes():
@@ -99,7 +95,6 @@ class Schedules(Audited, OwnNode):
         self.restart_at("+1m")  # The deletion of a tenant begins after some seconds.
         self.wait_until_deleted("north")
         self.assertEqual(codes(), ["not_found"] * 2)
-        self.refused("not_found", self.key, "PUT tenants/north", {"delete_after_days": 1})
 
     def test_the_node_begins_it_at_its_time_and_records_that(self):
         self.schedule(2)

@@ -58,6 +58,13 @@ class Effects(OneNode):
                      self.does(self.ada.token, f"GET conversations/{room}/messages?with=people")])
         return [x.name for x in users if x.name in seen]
 
+    def test_a_role_without_see_members_hides_member_events(self) -> None:
+        room = self.typed_room({"name": "member", "can": ["write"]})
+        phone, late = self.stream(self.ada.token), self.user_in(self.north)
+        self.does(late.token, f"PUT rooms/{room}/members/me")
+        self.does(self.north, f"DELETE rooms/{room}/members/{late.id}")
+        self.assertEqual(self.names_seen_by_ada(room, phone, late), [])
+
     def test_no_event_names_a_hidden_member(self) -> None:
         room = self.room_of(self.owner, self.bob, access="open", history="shared")
         kind = unique("type")
@@ -141,7 +148,7 @@ class Effects(OneNode):
 
     def test_a_removal_and_a_roster_withdraw_an_invitation(self) -> None:
         key = f"rooms/key:{unique('class')}"
-        roster = f"PUT {key}/roster", {"title": "class", "members": [{"user": self.ada.id}]}
+        roster = f"PUT {key}", {"title": "class", "members": [self.ada.id], "exact_members": True}
         at = "rooms/" + self.does(self.north, *roster)["room"]
         self.does(self.north, f"PATCH {at}", {"inviters": "member", "slow": 7})
         self.does(self.bob.token, "PATCH me/privacy", {"add": "contacts"})

@@ -23,8 +23,8 @@ class Classes(OneNode):
 
     def roster(self, room: str, *members: User | dict[str, str], **settings: Any) -> Any:
         entries = [{"user": x.id} if isinstance(x, User) else x for x in members]
-        return self.does(self.north, f"PUT rooms/{room}/roster",
-                         {"title": "7b", "members": entries, **settings})
+        return self.does(self.north, f"PUT rooms/{room}",
+                         {"title": "7b", "members": entries, "exact_members": True, **settings})
 
     def class_of(self, kind: str) -> str:
         return self.roster(f"key:{unique('class')}", self.pupil,
@@ -147,8 +147,8 @@ class Profiles(Classes):
         return name
 
     def test_a_pupil_cannot_close_the_account_unless_that_is_granted(self) -> None:
-        self.assertEqual(self.rights(self.user_in(self.key)), USUAL_RIGHTS)
-        self.assertEqual(self.rights(self.pupil), USUAL_RIGHTS - {"close_account"})
+        for user in self.user_in(self.key), self.pupil:
+            self.assertEqual(self.rights(user), USUAL_RIGHTS - {"close_account"})
         self.lacks("close_account", self.pupil.token, "DELETE me")
         self.give(self.teacher, allow=["close_account"])
         wait_for(lambda: self.rights(self.teacher) == USUAL_RIGHTS)
@@ -192,18 +192,12 @@ class Profiles(Classes):
 class Confined(OneNode):
     options = ("--confine",)
 
-    def test_the_default_profile_keeps_confined_users_out_of_open_rooms(self) -> None:
-        early, late = self.user(), self.user()
-        hall = self.managed_room(access="open")
-        link = self.does(self.key, f"POST rooms/{hall}/links")["links"][0]["code"]
-        self.does(early.token, f"PUT rooms/{hall}/members/me")
-        self.does(self.key, "PUT rights-profiles/default",
-                  {"deny": ["join_rooms", "close_account"]})
-        wait_for(lambda: "join_rooms" not in self.does(late.token, "GET me")["can"])
-        self.lacks("join_rooms", late.token, f"PUT rooms/{hall}/members/me")
-        self.lacks("close_account", late.token, "DELETE me")
-        self.send(early.token, hall, "still here")
-        self.does(late.token, f"POST rooms/{hall}/enter", {"code": link})
+    def test_the_default_profile_lets_confined_users_into_open_rooms(self) -> None:
+        ada, hall = self.user(), self.managed_room(access="open")
+        self.lacks("join_rooms", ada.token, f"PUT rooms/{hall}/members/me")
+        self.does(self.key, "PUT rights-profiles/default", {"allow": ["join_rooms"]})
+        wait_for(lambda: "join_rooms" in self.does(ada.token, "GET me")["can"])
+        self.does(ada.token, f"PUT rooms/{hall}/members/me")
 
 
 class Rosters(Classes):
@@ -216,7 +210,7 @@ class Rosters(Classes):
         shown = self.roster("key:7b", *members, title="8b", type=kind, data={"b": 2})
         self.assertEqual(
             [shown.get(x) for x in ("room", "title", "type", "tags", "data", "access")],
-            [room, "8b", kind, None, {"b": 2}, "closed"])
+            [room, "8b", kind, ["old"], {"a": 1, "b": 2}, "open"])
         self.assertEqual({x: (y["role"], y.get("app_role"))
                           for x, y in self.members(self.north, room).items()},
                          {self.teacher.name: ("member", "teacher"), late.name: ("member", None)})
@@ -240,12 +234,12 @@ class Rosters(Classes):
         for members in ([{"user": "id:nobody"}], [{"user": self.teacher.id}] * 2,
                         [{"user": self.teacher.id, "role": "owner"}],
                         [{"user": self.teacher.id, "app_role": "teacher"}]):
-            said = self.ask(self.north, "PUT rooms/key:7b/roster",
-                            {"title": "changed", "members": members})
+            said = self.ask(self.north, "PUT rooms/key:7b",
+                            {"title": "changed", "members": members, "exact_members": True})
             self.assertIn(said.status, range(400, 500), members)
         self.assertEqual(self.history(self.north, room), before)
-        self.refused("forbidden", self.pupil.token, f"PUT rooms/{room}/roster",
-                     {"title": "mine", "members": []})
+        self.refused("forbidden", self.pupil.token, f"PUT rooms/{room}",
+                     {"members": [], "exact_members": True})
 
     def test_a_roster_of_1500_members_takes_one_call(self) -> None:
         backend, names = self.stream(self.north, "quiet_login"), []
@@ -270,9 +264,9 @@ class LargeRosters(Classes):
         room = self.roster("key:all", *members, type=kind)["room"]
         self.assertEqual(self.does(self.north, f"GET rooms/{room}/members")["total"], 2000)
 
-    def test_only_a_roster_has_a_larger_body(self) -> None:
-        for path, limit in (("rooms/key:a/roster", 256 << 10), ("rooms/key:a", 64 << 10)):
-            said = self.ask(self.north, f"PUT {path}", Content_Length=str(limit + 1))
+    def test_only_the_put_of_a_room_has_a_larger_body(self) -> None:
+        for method, limit in (("PUT", 256 << 10), ("PATCH", 64 << 10)):
+            said = self.ask(self.north, f"{method} rooms/key:a", Content_Length=str(limit + 1))
             self.assertEqual(said.status, 413)
 
 

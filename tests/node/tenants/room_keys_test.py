@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Users name rooms by the app's keys, and a backend creates or updates a room in one request."""
+"""Users name rooms by the app's keys."""
 import unittest
 
 from tenant_backend import OneNode, random_word, without
@@ -54,61 +54,8 @@ class ForUsers(OneNode):
         ada = self.user()
         key, _ = self.keyed(ada)
         self.refused("forbidden", ada.token, f"GET users/{ada.id}")
-        for path in (key, random_word(), f"{key}/settings", f"{random_word()}/settings"):
+        for path in (key, random_word()):
             self.refused("forbidden", ada.token, f"PUT rooms/key:{path}", {"title": "mine"})
-
-
-class Upsert(OneNode):
-    def setUp(self):
-        self.path, self.ada = f"rooms/key:{random_word()}", self.user()
-        self.all = {"title": "Lobby", "announcement": "Be kind", "access": "open", "quiet": True,
-                    "keep": {"seconds": 86400, "messages": 100}, "inviters": "admin", "slow": 5,
-                    "newcomers": 7, "history": "shared", "tags": ["a"], "data": {"floor": 1},
-                    "directory": "staff", "sealable": True, "members_mention_all": True}
-
-    def upsert(self, status, **fields):
-        return self.does(self.key, f"PUT {self.path}/settings", fields, status=status)
-
-    def settings(self):
-        shown = self.does(self.key, f"GET {self.path}/members") | self.does(self.key,
-                                                                            f"GET {self.path}")
-        return {x: shown.get(x) for x in self.all}
-
-    def test_one_request_creates_a_room_with_all_settings_and_a_repeat_stores_nothing(self):
-        room = self.upsert(201, members=[self.ada.id], **self.all)
-        self.assertEqual((self.settings(), room["managed"]), (self.all, True))
-        before = self.history(self.key, room["room"])
-        self.assertEqual(self.upsert(200, members=[self.ada.id], **self.all), room)
-        self.assertEqual(self.history(self.key, room["room"]), before)
-
-    def test_it_updates_the_given_settings_and_the_released_put_updates_none(self):
-        room = self.upsert(201, title="Old", members=[self.ada.id])["room"]
-        self.assertEqual(self.events(self.key, room), ["created"])
-        self.assertEqual(self.does(self.key, f"PUT {self.path}", {"title": "Other"}, status=200)[
-            "title"], "Old")
-        bob = self.user()
-        self.upsert(200, members=[bob.id], **self.all)
-        self.upsert(200, title="New", members=[])
-        self.assertEqual(self.settings(), {**self.all, "title": "New"})
-        self.assertEqual(set(self.roles(room)), {self.ada.name, bob.name})
-
-    def test_a_wrong_field_creates_nothing(self):
-        for wrong in ({"slow": "fast"}, {"owner": self.ada.id}, {"type": "nothing"}):
-            self.refused("malformed", self.key, f"PUT {self.path}/settings",
-                         {"title": "t", **wrong})
-        self.refused("unknown_conversation", self.key, f"GET {self.path}")
-        self.refused("unknown_conversation", self.key, f"PUT {self.path}/settings", {"slow": 1})
-
-    def test_a_refused_update_changes_nothing(self):
-        self.upsert(201, title="Old")
-        before = self.settings()
-        for code, wrong in (("unknown_user", {"members": ["id:nobody"]}),
-                            ("malformed", {"type": "nothing"}), ("conflict", {"sealed": True}),
-                            ("conflict", {"live": True})):
-            self.refused(code, self.key, f"PUT {self.path}/settings",
-                         {"title": "New", "slow": 5, **wrong})
-            self.assertEqual(self.settings(), before)
-        self.assertEqual(self.upsert(200, slow=3, live=False)["title"], "Old")
 
 
 if __name__ == "__main__":

@@ -11,23 +11,22 @@ DAY = 86400
 
 
 class ScheduledDeletion(OwnNode):
-    def put(self, key, **fields):
-        return self.does(self.key, f"PUT tenants/{key.tenant}", fields)
+    def schedule(self, key, days):
+        self.does(self.key, f"PUT tenants/{key.tenant}/deletion", {"after_days": days})
+        return self.does(self.key, f"GET tenants/{key.tenant}")
 
     def test_only_the_deletion_that_is_due_and_not_cancelled_begins(self):
         due, later, cancelled = (self.tenant() for _ in range(3))
         school = self.school(cancelled)
         state = self.state_of(school)
         users = [self.user_in(x) for x in (due, later)]
-        self.put(due, suspended=True)
+        self.does(self.key, f"PUT tenants/{due.tenant}", {"suspended": True})
         for key, days in (due, 2), (later, 30), (cancelled, 1):
-            shown = self.put(key, delete_after_days=days)
+            shown = self.schedule(key, days)
             at = shown["delete_at"] / 1e6
             self.assertEqual((shown["state"], round((at - time.time()) / DAY)), ("suspended", days))
-        self.assertNotIn("delete_at", self.put(cancelled, suspended=False))
-        for days in 0, 3651:
-            self.refused("malformed", self.key, f"PUT tenants/{later.tenant}",
-                         {"delete_after_days": days})
+        self.assertNotIn("delete_at",
+                         self.does(self.key, f"DELETE tenants/{cancelled.tenant}/deletion"))
 
         self.restart_at("+3d")
         self.wait_until_deleted(due.tenant)
@@ -48,7 +47,7 @@ class ScheduledDeletion(OwnNode):
     def test_after_a_restore_it_waits_for_the_takeover_and_a_day(self):
         due, target = self.tenant(), self.enterContext(tempfile.TemporaryDirectory())
         self.user_in(due)
-        self.put(due, delete_after_days=1)
+        self.schedule(due, 1)
         self.node.ctl("backup", "create", "--cluster", target)
         self.node.kill()
         self.node = self.enterContext(Node(*self.options, "--restore", target))

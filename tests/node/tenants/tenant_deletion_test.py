@@ -116,6 +116,7 @@ class Deletion(OwnNode):
         self.assertEqual(self.listed(sam.token).keys(), {own_room})
         self.assertEqual(self.rows_at_rest(), with_tombstone(rows))
 
+        self.does(self.key, f"PUT {self.path}", {})
         self.does(self.doomed, f"PUT users/{school.ada.id}", {}, 201)
         self.refused("wrong_credentials", school.ada.token, "GET me")
         ada = self.device_of(self.doomed, school.ada.id)
@@ -125,6 +126,24 @@ class Deletion(OwnNode):
         self.assertEqual(self.listed(ada.token).keys(), {school.open})
         self.refused("unknown_conversation", sam.token, f"GET conversations/{school.open}/messages")
         self.assertEqual(self.does(self.key, f"GET {self.path}")["state"], "active")
+
+    def test_only_its_put_brings_a_deleted_tenant_back(self) -> None:
+        ada = self.user_in(self.doomed)
+        self.does(self.key, f"DELETE {self.path}")
+        self.wait_until_deleted(self.doomed.tenant)
+        writes = ((f"POST users/{ada.id}/tokens", {}), ("POST users/id:new/sessions", {}),
+                  ("PUT users/id:new", {}), ("PUT rooms/key:new", {"title": "t"}),
+                  ("PUT words/mask", b"darn"),
+                  ("POST imports", {"key": "old", "fingerprint": "1", "start": 2, "messages": [],
+                                    "head": {"time": 1, "title": "t"}, "last": True}))
+        for _ in range(2):
+            for route, body in writes:
+                self.refused("locked", self.doomed, route, body)
+            self.refused("not_found", self.key, f"GET {self.path}")
+            self.restart()
+        self.does(self.key, f"PUT {self.path}", {})
+        for route, body in writes:
+            self.does(self.doomed, route, body)
 
     def test_a_new_tenant_inherits_no_events_about_people(self) -> None:
         feed = self.feed({"tenant": self.doomed.tenant, "events": ["user.blocked"]})
@@ -139,6 +158,7 @@ class Deletion(OwnNode):
         self.wait_until_deleted(self.doomed.tenant)
         self.rows_at_rest()
         self.assertNotIn("V", self.rows(without=""))
+        self.does(self.key, f"PUT {self.path}", {})
         name = block()
         self.assertEqual([x["data"]["user"] for batch in self.pull(feed) for x in batch["events"]],
                          [name])

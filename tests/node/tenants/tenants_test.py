@@ -212,8 +212,8 @@ class Outsiders(OneNode):
 
     def test_a_roster_leaves_an_outsider_in_and_a_removed_one_stays_out(self) -> None:
         self.add_sam()
-        self.does(self.north, f"PUT rooms/{self.room}/roster",
-                  {"title": "t", "members": [], "access": "open"})
+        self.does(self.north, f"PUT rooms/{self.room}",
+                  {"members": [], "exact_members": True, "access": "open"})
         self.assertEqual(list(self.members(self.north, self.room)), [self.sam.name])
         self.does(self.sam.token, f"DELETE rooms/{self.room}/members/me")
         self.refused("forbidden", self.sam.token, f"PUT rooms/{self.room}/members/me")
@@ -304,20 +304,17 @@ class Tokens(Tenants):
             self.assertIn("session", stream.ask("login", **login))
         self.refused("too_large", "", "POST sessions", self.login(school="a", more="x" * 16384))
 
-    def test_only_a_backend_creates_a_deleted_tenant_again(self) -> None:
-        ways = {"a": "PUT tenants/a", "b": "PUT users/id:1"}
-        for school in ways:
-            self.does("", "POST sessions", self.login(school=school))
-            wait_for(lambda x=school: self.ask(self.key, f"DELETE tenants/{x}").status == 202)
-        self.wait_until_deleted(*ways)
+    def test_only_its_put_creates_a_deleted_tenant_again(self) -> None:
+        login = self.login(school="gone")
+        self.does("", "POST sessions", login)
+        wait_for(lambda: self.ask(self.key, "DELETE tenants/gone").status == 202)
+        self.wait_until_deleted("gone")
         self.node.kill()
         self.node.start()
-        for school, route in ways.items():
-            login = self.login(school=school)
-            self.refused("locked", "", "POST sessions", login)
-            self.assertEqual(self.ask(self.key, f"GET tenants/{school}").status, 404)
-            self.does(self.key.at(school), route, {})
-            wait_for(lambda x=login: self.ask("", "POST sessions", x).status < 300)
+        self.refused("locked", "", "POST sessions", login)
+        self.assertEqual(self.ask(self.key, "GET tenants/gone").status, 404)
+        self.does(self.key, "PUT tenants/gone", {})
+        wait_for(lambda: self.ask("", "POST sessions", login).status < 300)
 
     def test_a_token_creates_no_user_in_a_suspended_tenant(self) -> None:
         school = self.key.at(unique("school"))

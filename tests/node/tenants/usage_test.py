@@ -104,7 +104,8 @@ class Quotas(OwnNode):
     def limit(self, **quotas):
         """A restart drops all copies of the earlier quotas."""
         shown = self.does(self.key, f"PUT tenants/{self.desk.tenant}/quotas", quotas)
-        self.assertEqual({x: shown[x] for x in shown if x.startswith("max_")}, quotas)
+        self.assertEqual({x: shown[x] for x in shown if x.startswith("max_")},
+                         {x: value for x, value in quotas.items() if value})
         self.restart()
 
     def test_users(self):
@@ -116,7 +117,7 @@ class Quotas(OwnNode):
         self.user_in(self.tenant())
         self.does(self.desk, f"DELETE users/{bob.id}")
         self.user_in(self.desk)
-        self.limit()
+        self.limit(max_users=0)
         self.user_in(self.desk)
 
     def test_an_import_stops_at_the_first_line_over_the_quota(self):
