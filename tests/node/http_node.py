@@ -57,7 +57,7 @@ class Node:
                 stdout=subprocess.PIPE, stderr=log, text=True)
             assert self.process.stdout is not None
             while "monitoring" not in ports:
-                line = re.match(r"parleyd (?:listens for|answers) (\w+) on .*127\.0\.0\.1:(\d+)",
+                line = re.match(r"parleyd (?:listens for|answers) ([\w ]+) on .*127\.0\.0\.1:(\d+)",
                                 self.process.stdout.readline())
                 if not line:
                     log.seek(0)

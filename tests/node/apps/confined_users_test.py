@@ -184,7 +184,8 @@ class Guests(Tenants):
         for token, room, fields, admits in ((self.ada.token, club, {}, False),
                                             (self.key, club, {"Parley_As": self.ada.id}, True),
                                             (self.key, desk, {}, True)):
-            code = self.does(token, f"POST rooms/{room}/links", **fields)["links"][0]["code"]
+            links = self.does(token, f"POST rooms/{room}/links", **fields)["links"]
+            code, = (x["code"] for x in links if "code" in x)
             self.ask(self.guest.token, f"POST rooms/{room}/enter", {"code": code})
             self.assertEqual(self.guest.name in self.roles(room), admits, fields)
 
@@ -193,7 +194,8 @@ class Guests(Tenants):
         self.does(bob.token, "PATCH me/privacy", {"add": "contacts"})
         self.does(self.ada.token, f"POST rooms/{club}/members", {"members": [bob.name]})
         self.does(self.key, f"PUT users/{bob.id}", {"confined": True})
-        self.refused("forbidden", bob.token, f"PUT rooms/{club}/members/me")
+        self.assertEqual(self.stream(bob.token).ask("join", room=club)["error"]["code"],
+                         "forbidden")
 
     def test_derived_names_work_in_profiles_presence_blocks_and_reports(self) -> None:
         name = self.user().name

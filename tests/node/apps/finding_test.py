@@ -64,7 +64,9 @@ class Directories(Searches, App):
         self.assertEqual(self.find("rooms", "bi"), [])
 
     def test_a_user_searches_only_their_own_directory_and_joins_what_they_find(self) -> None:
-        eve = self.user(directory=self.directory, confined=True)
+        self.does(add_key(self.node, "configure"), "PUT rights-profiles/finder",
+                  {"allow": ["search_people", "join_rooms"]})
+        eve = self.user(directory=self.directory, confined=True, rights="finder")
         for directory in (self.directory, "other"):
             self.user(display_name=f"Ada {directory}", directory=directory, data={"a": "secret"})
             self.managed_room(title=f"Hall {directory}", access="open", directory=directory,

@@ -55,12 +55,10 @@ class Grants(Requests):
 
     def assert_ended(self, grants):
         for x in grants:
-            for error in (wait_for(lambda x=x: (y := self.login(x.token)) and not y["retryable"]
-                                   and y),
-                          wait_for(lambda x=x: (y := self.ask(x.token, "GET me")).status != 200
-                                   and y.json)):
-                self.assertEqual((error["code"], error.get("still_logged_in")),
-                                 ("wrong_credentials", True))
+            error = wait_for(lambda x=x: (y := self.login(x.token)) and not y["retryable"] and y)
+            self.assertEqual((error["code"], error.get("still_logged_in")),
+                             ("wrong_credentials", True))
+            wait_for(lambda x=x: self.ask(x.token, "GET me").status == 401)
             wait_for(lambda x=x: self.node.insist("GET", x.link).status == 401)
 
 

@@ -61,9 +61,9 @@ class Updates(Development, Audited):
     maxDiff = None
 
     def setUp(self):
-        self.begin()
+        self.begin("--directory")
 
-    def check(self, write, read, **fields):
+    def check(self, write, read, /, **fields):
         """Each keyword is a field with a value that is not its default, and one that clears it.
 
         Names each field alone, while the others are set.
@@ -84,10 +84,10 @@ class Updates(Development, Audited):
             write({name: value})
             self.assertEqual(shown(), full, f"after setting {name}")
 
-    def route(self, token, route, **required):
+    def route(self, token, route, /, **required):
         return lambda fields: self.does(token, route, required | fields)
 
-    def request(self, token, member, login="quiet_login", **required):
+    def request(self, token, member, login="quiet_login", /, **required):
         def write(fields):
             said = self.stream(token, login).ask(member, **required | fields)
             self.assertNotIn("error", said, fields)
@@ -120,13 +120,17 @@ class OfUsers(Updates):
 
     @tries("PATCH /v1/conversations/{conversation}", "change_conversation")
     def test_a_conversation(self):
+        def read():
+            row, = (x for query in ("", "?which=hidden")
+                    for x in self.does(token, f"GET conversations{query}")["conversations"])
+            return row
+
         token, seq = self.ada.token, self.send(self.bob.token, self.room, "hi")
         wait_for(lambda: self.listed(token).get(self.room, {}).get("head") == seq)
         for write in (self.route(token, f"PATCH {self.here}"),
                       self.request(token, "change_conversation", conversation=self.room)):
-            self.check(write, lambda: self.listed(token)[self.room], pinned=(True, False),
-                       muted_until=(FOREVER, 0), hidden=(True, False), unread_from=(seq, 0),
-                       notify=("none", "all"))
+            self.check(write, read, pinned=(True, False), muted_until=(FOREVER, 0),
+                       hidden=(True, False), unread_from=(seq, 0), notify=("none", "all"))
 
     @tries("PUT /v1/conversations/{conversation}/threads/{seq}", "change_thread")
     def test_a_thread(self):
@@ -138,7 +142,7 @@ class OfUsers(Updates):
                 write({"following": following})
                 reply = self.send(self.bob.token, self.room, "reply", thread=root)
                 write({"read": reply})
-                shown = self.does(token, route, {})
+                shown = self.does(token, route, {"read": 1})
                 self.assertEqual(shown["following"], following)
                 self.assertEqual(shown["read"], reply)
 
@@ -178,15 +182,17 @@ class OfBackends(Updates):
     def test_a_room(self):
         room = self.managed_room(self.ada)
         at, kind = f"rooms/{room}", self.room_type()
+        read = self.reader(self.key, f"{at}/members", at)
+        fields = {"title": ("a", "b"), "announcement": ("a", ""), "access": ("open", "closed"),
+                  "quiet": (True, False), "keep": ({"seconds": 86400}, {}), "slow": (5, 0),
+                  "inviters": ("member", "admin"), "newcomers": (7, 0), "tags": (["a"], []),
+                  "history": ("shared", "joined"), "data": ({"a": 1}, {"a": None}),
+                  "directory": ("staff", ""), "sealable": (True, False)}
         for write in (self.route(self.key, f"PUT {at}"), self.route(self.key, f"PATCH {at}"),
                       self.request(self.key, "change_room", room=room, if_changed=True)):
-            self.check(
-                write, self.reader(self.key, f"{at}/members", at), title=("a", "b"),
-                announcement=("a", ""), access=("open", "closed"), quiet=(True, False),
-                keep=({"seconds": 86400}, {}), inviters=("member", "admin"), slow=(5, 0),
-                newcomers=(7, 0), history=("shared", "joined"), data=({"a": 1}, {"a": None}),
-                tags=(["a"], []), directory=("staff", ""), sealable=(True, False),
-                members_mention_all=(True, False), type=(kind, ""))
+            self.check(write, read, **fields, members_mention_all=(True, False))
+            self.check(write, read, **fields, type=(kind, ""))  # It excludes the last one.
+            write({"type": ""})
             self.assertEqual(list(self.roles(room)), [self.ada.name])
 
     @tries("set_roster")
@@ -204,7 +210,8 @@ class OfBackends(Updates):
     def test_a_member(self):
         room = self.managed_room(self.ada, type=self.room_type(aide=["write"]))
         self.check(self.route(self.key, f"PATCH rooms/{room}/members/{self.ada.id}"),
-                   lambda: self.members(self.key, room)[self.ada.name], app_role=("aide", ""),
+                   lambda: self.does(self.key, f"GET rooms/{room}/members?with=data")["members"][0],
+                   app_role=("aide", ""),
                    muted_until=(FOREVER, 0), data=({"a": 1}, {"a": None}))
 
     @tries("PUT /v1/tenants/{tenant}", "PUT /v1/tenants/{tenant}/quotas", "put_tenant",

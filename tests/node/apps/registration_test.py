@@ -46,6 +46,7 @@ class Registration(Audited):
 
     def test_an_option_for_a_proxy_or_an_origin_admits_nobody(self):
         for options in (("--trusted-proxy", "127.0.0.1"), ORIGIN,
+                        ("--advertise-web", "https://chat.example.org"),
                         ("--web-listen", f"127.0.0.1:{free_port()}")):
             with self.subTest(options):
                 self.start_node(*options)

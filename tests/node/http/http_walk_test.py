@@ -318,7 +318,7 @@ class Walk(unittest.TestCase):
         self.go(self.ada, "DELETE /v1/devices", others="true")
         self.go(self.ada, "PUT /v1/me/password", {"old": PASSWORD, "new": "battery staple"})
         self.go(self.ada, "DELETE /v1/sessions/current")
-        self.go(self.eve, "DELETE /v1/me")
+        self.go(self.node.register("zed"), "DELETE /v1/me")
 
 
 if __name__ == "__main__":

@@ -42,14 +42,15 @@ class Reserve(Audited):
         north, south = (self.does(self.key, f"POST users/id:{x}/sessions", {}, Parley_Tenant=x)
                         for x in ("north", "south"))
         registered = self.node.register("mal")
+        cases = (
+            (locked.token, f"PUT users/{locked.id}", {"locked": True}),
+            (deactivated.token, f"POST users/{deactivated.id}/deactivate", {}),
+            (registered, "PUT users/@mal", {"adopt": True}),
+            (f"{north['name']}~{north['token']}", "PUT tenants/north", {"suspended": True}),
+            (f"{south['name']}~{south['token']}", "PUT tenants/south/deletion",
+             {"after_days": 30}))
         self.fill()
-        for token, route, body in (
-                (locked.token, f"PUT users/{locked.id}", {"locked": True}),
-                (deactivated.token, f"POST users/{deactivated.id}/deactivate", {}),
-                (registered, "PUT users/@mal", {"adopt": True}),
-                (f"{north['name']}~{north['token']}", "PUT tenants/north", {"suspended": True}),
-                (f"{south['name']}~{south['token']}", "PUT tenants/south/deletion",
-                 {"after_days": 30})):
+        for token, route, body in cases:
             with self.subTest(route):
                 self.does(token, "GET me")
                 self.does(self.key, route, body)
@@ -76,7 +77,7 @@ class Reserve(Audited):
             with self.subTest(route):
                 self.does(self.ada.token, route, body)
         self.does(self.key, f"POST conversations/{self.room}/cases/{seq}/decision",
-                  {"decision": "removed"})
+                  {"decision": "dismissed"})
         members = self.members(self.key, self.room)
         self.assertEqual(members.keys(), {self.ada.name, muted.name, reported.name})
         self.assertTrue(members[muted.name]["muted_until"])
@@ -132,9 +133,8 @@ class Reserve(Audited):
         wait_for(lambda: self.node.operate("GET", "status", key=key).status == 401)
 
     def test_a_refused_command_names_the_full_disk(self):
-        self.node.ctl("lock", self.bob.name)
         self.fill()
-        done = ctl(self.node, "unlock", self.bob.name)
+        done = ctl(self.node, "webhook", "add", "--pull")
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stderr, "disk|storage")
 

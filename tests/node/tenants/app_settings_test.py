@@ -221,7 +221,7 @@ class InTheSetupFile(Settings):
 
     def test_a_wrong_setting_names_its_line_and_changes_nothing(self):
         for line, words in (('room_type = "nothing"', "[room_types.nothing]"),
-                            ("registration = false", "closed"), ('presence = "all"', "everyone"),
+                            ('registration = "no"', "closed"), ('presence = "all"', "everyone"),
                             ("serch = true", "serch"), ('words.mask = ["a, b"]', "commas")):
             done = self.run_apply(f'[settings]\ndirectory = "team"\n{line}\n')
             self.assertNotEqual(done.returncode, 0)

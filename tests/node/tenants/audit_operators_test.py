@@ -18,12 +18,11 @@ class OfOperators(Kills):
         seq = self.send(ada.token, room, "hello")
         self.send(eve.token, room, "hello")
         file = self.does(bob.token, "POST files", b"a picture")["sha256"]
-        self.does(self.desk, "PUT users/@cyd", {})
+        self.node.register("cyd")
         self.skip_records()
         for action, target, *words in (
                 ("admin-lock", f"user {ada.name}", "lock", ada.name),
                 ("admin-lock", f"user {ada.name}", "unlock", ada.name),
-                ("admin-reset-password", "user cyd", "reset-password", "cyd"),
                 ("admin-erase-messages", f"conversation {room}",
                  "erase", "message", room, str(seq), "--yes", "--hide-only"),
                 ("admin-erase-user", f"user {eve.name}",
@@ -32,6 +31,7 @@ class OfOperators(Kills):
                 ("admin-close-account", self.by_id(self.desk, ada.id),
                  "close-account", ada.name, "--yes")):
             self.assert_stores(action, target, *words, tenant=self.desk.tenant)
+        self.assert_stores("admin-reset-password", "user cyd", "reset-password", "cyd")
         self.assert_stores("admin-erase-file", f"file {file}",
                            "erase", "file", file, "--yes", "--hide-only")
 

@@ -58,12 +58,13 @@ class OneNode(Audited):
         self.assertNotIn(ada.name, str(found))
         self.refused("malformed", self.key, "GET audit-records?tenant=north&user=id:ada")
 
-    def test_a_put_that_cancels_a_deletion_says_so(self):
+    def test_a_cancelled_deletion_has_a_record(self):
         self.start_node()
         self.does(self.key, "PUT tenants/north", {})
         self.does(self.key, "PUT tenants/north/deletion", {"after_days": 30})
-        self.does(self.key, "PUT tenants/north", {"suspended": True})
-        self.assertEqual(self.actions()[-2:], ["cancel-tenant-deletion", "put-tenant"])
+        self.does(self.key, "DELETE tenants/north/deletion")
+        self.assertEqual(self.actions()[-2:],
+                         ["schedule-tenant-deletion", "cancel-tenant-deletion"])
 
     def test_a_backup_has_them(self):
         self.start_node()

@@ -108,7 +108,7 @@ class Effects(OneNode):
         self.does(self.key, f"PUT room-types/{kind}", {"roles": [{"name": "member", "can": []}]})
         self.does(self.north, f"PATCH rooms/{room}", {"type": kind})
         self.does(self.north, change, {"data": {"seat": 5}})
-        for reader, kinds in [(self.ada, ["added"]), (self.owner, ["added", "data_changed"])]:
+        for reader, kinds in [(self.ada, []), (self.owner, ["added", "data_changed"])]:
             self.assertEqual([x["event_kind"] for x in self.history(reader.token, room)
                               if self.bob.name in x["members"]], kinds)
 

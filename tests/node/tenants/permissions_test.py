@@ -197,7 +197,7 @@ class Confined(OneNode):
         self.lacks("join_rooms", ada.token, f"PUT rooms/{hall}/members/me")
         self.does(self.key, "PUT rights-profiles/default", {"allow": ["join_rooms"]})
         wait_for(lambda: "join_rooms" in self.does(ada.token, "GET me")["can"])
-        self.does(ada.token, f"PUT rooms/{hall}/members/me")
+        self.assertNotIn("error", self.stream(ada.token).ask("join", room=hall))
 
 
 class Rosters(Classes):

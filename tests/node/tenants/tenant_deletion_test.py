@@ -139,7 +139,7 @@ class Deletion(OwnNode):
         for _ in range(2):
             for route, body in writes:
                 self.refused("locked", self.doomed, route, body)
-            self.refused("not_found", self.key, f"GET {self.path}")
+            self.assertEqual(self.ask(self.key, f"GET {self.path}").status, 404)
             self.restart()
         self.does(self.key, f"PUT {self.path}", {})
         for route, body in writes:
