@@ -2,6 +2,7 @@
 
 import re
 import textwrap
+from dataclasses import replace
 
 from .api import BYTES, NOTICE, Api, Field, Record, Route, Schema, Union, UnsupportedError, name_of
 from .released_order import position, released_counts
@@ -18,6 +19,8 @@ MODELS = f"""\
 package parley.chat.model
 
 import kotlinx.serialization.DeserializationStrategy
+import kotlinx.serialization.ExperimentalSerializationApi
+import kotlinx.serialization.KeepGeneratedSerializer
 import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 import kotlinx.serialization.json.JsonContentPolymorphicSerializer
@@ -114,15 +117,34 @@ def _enum(name: str, schema: Schema) -> str:
     return "\n".join([*lines, "}"])
 
 
+def _is_member_list(field: Field) -> bool:
+    return name_of(field.schema.get("items", {})) == "MemberInput"
+
+
+def _properties_of(api: Api, field: Field) -> list[Field]:
+    """Kotlin has no union of a text and a class. MembersSerializer joins the two lists."""
+    if not _is_member_list(field):
+        return [field]
+    name, entry = api.plain(field.schema["items"])["anyOf"]
+    return [replace(field, schema={"items": name}),
+            Field("members_with_roles", {"items": entry}, False,
+                  "More entries of the list `members`, each with a role.")]
+
+
 def _record(api: Api, record: Record) -> str:
     unions = [x for x in api.unions.values() if record.name in [*x.members.values(), x.unknown]]
     inherited = {x.name for union in unions for x in union.common}
     # Java has no named arguments, so it fills a request with setters.
     is_input = record.name.endswith(("Body", "Input", "Verdict"))
     has_overloads = is_input and not all(x.required for x in record.fields)
-    lines = [*_doc(record.text), "@Serializable",
+    has_roles = any(map(_is_member_list, record.fields))
+    serializer = f"{record.name}Serializer"
+    annotations = ["@OptIn(ExperimentalSerializationApi::class)", "@KeepGeneratedSerializer",
+                   f"@Serializable({serializer}::class)"] if has_roles else ["@Serializable"]
+    lines = [*_doc(record.text), *annotations,
              f"data class {record.name}{' @JvmOverloads constructor' * has_overloads}("]
-    fields = sorted(record.fields, key=lambda x: position(record.name, _camel(x.name)))
+    fields = sorted((x for field in record.fields for x in _properties_of(api, field)),
+                    key=lambda x: position(record.name, _camel(x.name)))
     for x in fields:
         renamed = f'@SerialName("{x.name}") ' * (_camel(x.name).strip("`") != x.name)
         modifiers = "override " * (x.name in inherited) + ("var" if is_input else "val")
@@ -134,6 +156,9 @@ def _record(api: Api, record: Record) -> str:
         for count in earlier:
             lines += _released_signatures(api, record.name, fields, count, not has_overloads)
         lines.append("}")
+    if has_roles:
+        lines += ["", f"internal object {serializer} : "
+                  f"MembersSerializer<{record.name}>({record.name}.generatedSerializer())"]
     return "\n".join(lines)
 
 

@@ -36,9 +36,10 @@ def set_up(school: Backend, people: dict[str, str]) -> None:
 
 
 def set_announcements(school: Backend, numbers: Iterable[str]) -> None:
-    school.put_roster("key:news", title="Announcements", type="announcements", members=[
-        models.RosterEntryInput(user=f"id:{x}", app_role="teacher" if x in TEACHERS else None)
-        for x in numbers])
+    members = [models.RosterEntryInput(user=f"id:{x}", app_role="teacher" if x in TEACHERS else "")
+               for x in numbers]
+    school.put_room("key:news", title="Announcements", type="announcements", members=members,
+                    exact_members=True)
 
 
 def token_for(school: Backend, number: str) -> models.ShortToken:

@@ -246,3 +246,14 @@ def test_a_worker_renews_its_lease_while_it_is_busy() -> None:
     client = httpx.AsyncClient(transport=httpx.MockTransport(answer))
     with pytest.raises(asyncio.CancelledError):
         run(work_on_feed(AsyncBackend("http://127.0.0.1", client=client), 1, handle, lease=1))
+
+
+def test_a_room_takes_names_and_roles_and_may_only_be_created(node: Node) -> None:
+    (ada, _), (bob, _) = node.user(), node.user()
+    key, names = f"key:{ada}", [ada]
+    node.backend.put_room(key, title="Yard", members=names, if_none_match="*")
+    node.backend.put_room(key, members=[ada, models.RosterEntryInput(user=bob, role="admin")])
+    assert {x.name: x.role for x in node.backend.list_members(key).members} == {
+        ada: "member", bob: "admin"}
+    with pytest.raises(RefusedError, match="conflict"):
+        node.backend.put_room(key, title="Other", if_none_match="*")

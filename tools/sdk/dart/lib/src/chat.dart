@@ -287,14 +287,19 @@ final class Chat {
     return _add(to, 'vote', {'conversation': to, 'seq': seq, 'options': options});
   });
 
-  Future<Queued<void>> markRead(String to, int seq) =>
-      _tasks(() => _marks.add(idOf(to), RangeError.checkNotNegative(seq, 'seq')));
+  Future<Queued<void>> markRead(String to, int seq) => _tasks(() {
+    _session.requireLogin();
+    return _marks.add(idOf(to), RangeError.checkNotNegative(seq, 'seq'));
+  });
 
   /// Takes an entry of [unsent] back, and ends it with `cancelled`. Returns false if its request has left.
   Future<bool> cancel(int key) => _tasks(() => _outbox.cancel(key));
 
   /// Sends a refused entry of [unsent] again, after all others. Returns false if it is not refused, or as `restored`.
-  Future<bool> retry(int key) => _tasks(() => _outbox.retry(key));
+  Future<bool> retry(int key) => _tasks(() {
+    _session.requireLogin();
+    return _outbox.retry(key);
+  });
 
   /// Removes an entry of [unsent] that the node has refused.
   Future<void> discard(int key) => _tasks(() => _outbox.discard(key));
@@ -385,6 +390,7 @@ final class Chat {
     Json fields, [
     List<OutgoingFile> files = const [],
   ]) {
+    _session.requireLogin();
     final id = idOf(to);
     return _outbox.add(id, request, fields, files, max(_inbox.headOf(id), _cache.headOf(id)) + 1);
   }

@@ -136,7 +136,10 @@ class Session {
   var _notBefore = 0;
   var _skipsBackoff = false;
   var _expectsLateLogin = true;
-  var _isStillLoggedIn = false; // The last refusal was due to another device's logout.
+  var _isStillLoggedIn = false; // The last refusal has ended only the token.
+  var _wasReset = false; // Since the last login. A restored node may not know the device.
+  var _isLoggedOut = false;
+  var _refusesWrites = false; // It is logged out, and a new login has failed.
   var _wasNewTokenRefused = false;
   var _steadyOffset = _wallTime() - steadyTime() * 1000;
 
@@ -227,6 +230,12 @@ class Session {
     _woken.fire();
   }
 
+  /// Throws if the device was logged out. The next login would deliver what it queues.
+  void requireLogin() {
+    if (_refusesWrites)
+      throw const RefusedException('revoked', 'the device was logged out, and has not logged in again');
+  }
+
   Future<void> keepOnline() async {
     while (true) {
       state.value = (phase: ChatPhase.connecting, error: null);
@@ -308,6 +317,7 @@ class Session {
     if (isReset(frame)) {
       me.isBehind |= me.since != 0;
       me.accountCreated = null;
+      _wasReset = online == null;
     }
     if (frame.session?.accountCreated case final created?) {
       me.accountCreated = created;
@@ -340,7 +350,7 @@ class Session {
     if (me.since == 0) me.since = session.time;
     save();
     _credentials = null;
-    _wasNewTokenRefused = false;
+    _wasNewTokenRefused = _wasReset = _isLoggedOut = _refusesWrites = false;
     _failures = 0;
     online = _connection;
     isUnreachable = false;
@@ -357,12 +367,16 @@ class Session {
     final (code, wasOnline, given, wasExpected) = (error.code, online != null, _credentials?.kind, _expectsLateLogin);
     final isStillLoggedIn = _isStillLoggedIn;
     _isStillLoggedIn = false;
+    _refusesWrites = _isLoggedOut;
     online = null;
     if (given != 'password') _credentials = null; // A token may expire while the node is away.
     _expectsLateLogin = code != 'replaced';
     if (code == 'replaced') return wasExpected;
     if (code case 'revoked' || 'wrong_credentials' || 'token_expired' when me.token.isNotEmpty) {
-      if (code != 'token_expired' && !isStillLoggedIn) onLoggedOut();
+      if (code != 'token_expired' && !isStillLoggedIn) {
+        _isLoggedOut = !_wasReset;
+        onLoggedOut();
+      }
       me.token = '';
       save();
       _skipsBackoff = true;

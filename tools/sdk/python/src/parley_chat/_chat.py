@@ -274,6 +274,7 @@ class Chat(Additions):
                        fields: Mapping[str, object]) -> asyncio.Future[Sent]:
         if self._tasks.error:
             raise self._tasks.error
+        self._session.require_login()
         outcome = self._outbox.add(Entry(conversation=self.id_of(to),
                                          request=request, fields=json.loads(to_json(fields))))
         await self._store.commit()

@@ -216,6 +216,7 @@ class Routes(Transport):
         locked_until: int | str | datetime | None = None,
         rights: str | None = None,
         moderator: bool | None = None,
+        adopt: bool | None = None,
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
 
@@ -238,6 +239,8 @@ class Routes(Transport):
         one.
         :param moderator: The user moderates all watchable rooms of their tenant, or without a
         tenant those that have none.
+        :param adopt: The app takes over a self-registered account. That ends its password and
+        logs out its devices.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = self._call(Call(
@@ -256,6 +259,7 @@ class Routes(Transport):
                 "locked_until": locked_until,
                 "rights": rights,
                 "moderator": moderator,
+                "adopt": adopt,
             },
         ))
         answer: models.User = parse(models.User, raw)
@@ -519,7 +523,8 @@ class Routes(Transport):
         :param voip: The token is a PushKit token. It gets only calls, and the device keeps its
         other token.
         :param hide_text: Notifications to this device never contain the text of a message, even
-        if the push app allows that.
+        if the push app allows that. If this or a later field is omitted, the device keeps its
+        value.
         :param data_only: FCM sends data messages to this Android device, and the app shows the
         notifications itself.
         :param thread_mentions: The badge of this device also counts mentions in thread-only
@@ -1972,57 +1977,95 @@ class Routes(Transport):
         self,
         room: str,
         *,
-        title: str,
-        members: list[str] | None = None,
-        access: models.Access | None = None,
-        live: bool | None = None,
+        members: list[str] | Sequence[models.RosterEntryInput]
+            | list[str | models.RosterEntryInput] | None = None,
+        exact_members: bool | None = None,
+        type: str | None = None,
+        title: str | None = None,
+        directory: str | None = None,
         history: models.HistoryAccess | None = None,
+        announcement: str | None = None,
+        quiet: bool | None = None,
+        keep: models.RetentionInput | None = None,
+        inviters: models.Role | None = None,
+        slow: int | None = None,
+        newcomers: int | None = None,
+        members_mention_all: bool | None = None,
         data: Mapping[str, Any] | None = None,
         tags: list[str] | None = None,
-        directory: str | None = None,
-        unless_blocked: bool | None = None,
         sealable: bool | None = None,
+        picture: str | None = None,
+        access: models.Access | None = None,
+        live: bool | None = None,
         sealed: bool | None = None,
-        type: str | None = None,
+        unless_blocked: bool | None = None,
+        if_none_match: str | None = None,
     ) -> models.Room:
-        """Creates the managed room with the app's key, unless it exists.
+        """Creates the managed room with the app's key, or updates the given fields.
 
-        :param members: The names of the users to add. The creator is a member too, unless the
-        room is managed.
-        :param live: A live room stores no messages. Members who are online get them, or are told
-        how many they missed.
+        :param members: The users to add, each as a name or with a role. Those who have left or
+        were removed stay out, unless the list is exact.
+        :param exact_members: The list has all members. Others are removed, except outsiders, and
+        invitations are withdrawn.
+        :param type: The name of the room's type. Only backends give one.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param announcement: A text that all members see. An empty text removes the announcement.
+        :param quiet: In a quiet room only admins may write.
+        :param keep: The room's retention. The operator's retention applies too, and may delete
+        messages sooner.
+        :param inviters: The lowest role that may invite.
+        :param slow: The number of seconds that a member must wait between two messages.
+        :param newcomers: The number of seconds that a new member must wait before writing.
+        :param members_mention_all: Every member may send with `mention_all`, and not only
+        admins.
         :param data: The app's own JSON object of up to 2 KiB, which current members can read.
         This field needs an API key.
         :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
         each. This field needs an API key.
-        :param directory: The directory in which the room is listed, unless its access is
-        `closed`. This field needs an API key.
-        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
-        blocked another. The room may then have up to 8 members. This field needs an API key.
         :param sealable: Any member may seal the managed room. This field needs an API key.
+        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
+        picture.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
         :param sealed: The room is sealed from its first message. It cannot be live or have
         shared history.
-        :param type: The name of the room's type. Only backends give one.
+        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
+        blocked another. The room may then have up to 8 members. This field needs an API key.
         :param room: The id of a room, or key: and the app's key.
+        :param if_none_match: With *, the request only creates. If the room exists, nothing
+        changes, and the status is 412.
         """
         raw = self._call(Call(
             "PUT", "/v1/rooms/{room}",
             path={
                 "room": room,
             },
+            header={
+                "If-None-Match": if_none_match,
+            },
             body={
-                "title": title,
                 "members": members,
-                "access": access,
-                "live": live,
+                "exact_members": exact_members,
+                "type": type,
+                "title": title,
+                "directory": directory,
                 "history": history,
+                "announcement": announcement,
+                "quiet": quiet,
+                "keep": keep,
+                "inviters": inviters,
+                "slow": slow,
+                "newcomers": newcomers,
+                "members_mention_all": members_mention_all,
                 "data": data,
                 "tags": tags,
-                "directory": directory,
-                "unless_blocked": unless_blocked,
                 "sealable": sealable,
+                "picture": picture,
+                "access": access,
+                "live": live,
                 "sealed": sealed,
-                "type": type,
+                "unless_blocked": unless_blocked,
             },
         ))
         answer: models.Room = parse(models.Room, raw)
@@ -2510,89 +2553,6 @@ class Routes(Transport):
             },
         ))
         answer: models.Session = parse(models.Session, raw)
-        return answer
-
-    def upsert_room(
-        self,
-        room: str,
-        *,
-        members: list[str] | None = None,
-        type: str | None = None,
-        title: str | None = None,
-        directory: str | None = None,
-        history: models.HistoryAccess | None = None,
-        announcement: str | None = None,
-        quiet: bool | None = None,
-        keep: models.RetentionInput | None = None,
-        inviters: models.Role | None = None,
-        slow: int | None = None,
-        newcomers: int | None = None,
-        members_mention_all: bool | None = None,
-        data: Mapping[str, Any] | None = None,
-        tags: list[str] | None = None,
-        sealable: bool | None = None,
-        picture: str | None = None,
-        access: models.Access | None = None,
-        live: bool | None = None,
-        sealed: bool | None = None,
-    ) -> models.Room:
-        """Creates the managed room with the app's key, or updates the given settings.
-
-        :param members: The names of the users to add. The creator is a member too, unless the
-        room is managed.
-        :param type: The name of the room's type. Only backends give one.
-        :param directory: The directory in which the room is listed, unless its access is
-        `closed`. This field needs an API key.
-        :param announcement: A text that all members see. An empty text removes the announcement.
-        :param quiet: In a quiet room only admins may write.
-        :param keep: The room's retention. The operator's retention applies too, and may delete
-        messages sooner.
-        :param inviters: The lowest role that may invite.
-        :param slow: The number of seconds that a member must wait between two messages.
-        :param newcomers: The number of seconds that a new member must wait before writing.
-        :param members_mention_all: Every member may send with `mention_all`, and not only
-        admins.
-        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
-        This field needs an API key.
-        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
-        each. This field needs an API key.
-        :param sealable: Any member may seal the managed room. This field needs an API key.
-        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
-        picture.
-        :param live: A live room stores no messages. Members who are online get them, or are told
-        how many they missed.
-        :param sealed: The room is sealed from its first message. It cannot be live or have
-        shared history.
-        :param room: The id of a room, or key: and the app's key.
-        """
-        raw = self._call(Call(
-            "PUT", "/v1/rooms/{room}/settings",
-            path={
-                "room": room,
-            },
-            body={
-                "members": members,
-                "type": type,
-                "title": title,
-                "directory": directory,
-                "history": history,
-                "announcement": announcement,
-                "quiet": quiet,
-                "keep": keep,
-                "inviters": inviters,
-                "slow": slow,
-                "newcomers": newcomers,
-                "members_mention_all": members_mention_all,
-                "data": data,
-                "tags": tags,
-                "sealable": sealable,
-                "picture": picture,
-                "access": access,
-                "live": live,
-                "sealed": sealed,
-            },
-        ))
-        answer: models.Room = parse(models.Room, raw)
         return answer
 
     def issue_token(
@@ -3532,13 +3492,11 @@ class Routes(Transport):
         tenant: str,
         *,
         suspended: bool | None = None,
-        delete_after_days: int | None = None,
     ) -> models.Tenant:
         """Creates, suspends or resumes a tenant.
 
         :param suspended: The tenant's users and bound keys are disconnected, and cannot log in.
-        :param delete_after_days: Schedules the deletion of an existing tenant, as
-        `schedule_tenant_deletion` does. A request without it cancels that.
+        Without this field the tenant stays as it is.
         :param tenant: The name of the tenant.
         """
         raw = self._call(Call(
@@ -3548,7 +3506,6 @@ class Routes(Transport):
             },
             body={
                 "suspended": suspended,
-                "delete_after_days": delete_after_days,
             },
         ))
         answer: models.Tenant = parse(models.Tenant, raw)
@@ -3596,9 +3553,10 @@ class Routes(Transport):
         max_file_bytes: int | None = None,
         max_messages_per_minute: int | None = None,
     ) -> models.Tenant:
-        """Replaces the quotas of a tenant.
+        """Changes the given quotas of a tenant.
 
-        :param max_users: The greatest number of users. Without it, or with 0, there is no limit.
+        :param max_users: The greatest number of users. 0 removes a quota, and an omitted quota
+        stays.
         :param max_file_bytes: The greatest size of all files together.
         :param max_messages_per_minute: The greatest rate of messages on each node.
         :param tenant: The name of the tenant.
@@ -3864,43 +3822,6 @@ class Routes(Transport):
         answer: models.RightsSettings = parse(models.RightsSettings, raw)
         return answer
 
-    def put_roster(
-        self,
-        room: str,
-        *,
-        title: str,
-        members: Sequence[models.RosterEntryInput],
-        type: str | None = None,
-        access: models.Access | None = None,
-        tags: list[str] | None = None,
-        data: Mapping[str, Any] | None = None,
-        directory: str | None = None,
-    ) -> models.Room:
-        """Makes a managed room equal to a roster, and creates it if the path has its key.
-
-        :param members: All members. Other members are removed, except outsiders.
-        :param type: The name of the room's type. Without it the room has none.
-        :param data: The room's whole data.
-        :param room: The id of a room, or key: and the app's key.
-        """
-        raw = self._call(Call(
-            "PUT", "/v1/rooms/{room}/roster",
-            path={
-                "room": room,
-            },
-            body={
-                "title": title,
-                "members": members,
-                "type": type,
-                "access": access,
-                "tags": tags,
-                "data": data,
-                "directory": directory,
-            },
-        ))
-        answer: models.Room = parse(models.Room, raw)
-        return answer
-
     def add_outsiders(
         self,
         room: str,
@@ -3982,10 +3903,11 @@ class Routes(Transport):
     ) -> models.AppSettings:
         """Changes the given settings of the whole app.
 
-        :param registration: With `closed`, only backends, operators and JWTs create accounts.
-        :param directory: The directory of new users and rooms outside of tenants. Users who
-        register get none.
-        :param room_type: The type of new rooms that are created without one.
+        :param registration: The callers who may create an account with a name and a password.
+        :param directory: The directory of new users and rooms outside of tenants. An empty text
+        removes it.
+        :param room_type: The type of new rooms that are created without one. An empty text
+        removes it.
         :param presence: The visibility of new users' presence, until they change it.
         :param search: Turns on the search for messages, and indexes the earlier ones.
         """
@@ -4464,6 +4386,7 @@ class AsyncRoutes(AsyncTransport):
         locked_until: int | str | datetime | None = None,
         rights: str | None = None,
         moderator: bool | None = None,
+        adopt: bool | None = None,
     ) -> models.User:
         """Creates an account without a password, or changes the given fields.
 
@@ -4486,6 +4409,8 @@ class AsyncRoutes(AsyncTransport):
         one.
         :param moderator: The user moderates all watchable rooms of their tenant, or without a
         tenant those that have none.
+        :param adopt: The app takes over a self-registered account. That ends its password and
+        logs out its devices.
         :param name: The user, as @ and the name. API keys may also write id: and the app's id.
         """
         raw = await self._call(Call(
@@ -4504,6 +4429,7 @@ class AsyncRoutes(AsyncTransport):
                 "locked_until": locked_until,
                 "rights": rights,
                 "moderator": moderator,
+                "adopt": adopt,
             },
         ))
         answer: models.User = parse(models.User, raw)
@@ -4767,7 +4693,8 @@ class AsyncRoutes(AsyncTransport):
         :param voip: The token is a PushKit token. It gets only calls, and the device keeps its
         other token.
         :param hide_text: Notifications to this device never contain the text of a message, even
-        if the push app allows that.
+        if the push app allows that. If this or a later field is omitted, the device keeps its
+        value.
         :param data_only: FCM sends data messages to this Android device, and the app shows the
         notifications itself.
         :param thread_mentions: The badge of this device also counts mentions in thread-only
@@ -6220,57 +6147,95 @@ class AsyncRoutes(AsyncTransport):
         self,
         room: str,
         *,
-        title: str,
-        members: list[str] | None = None,
-        access: models.Access | None = None,
-        live: bool | None = None,
+        members: list[str] | Sequence[models.RosterEntryInput]
+            | list[str | models.RosterEntryInput] | None = None,
+        exact_members: bool | None = None,
+        type: str | None = None,
+        title: str | None = None,
+        directory: str | None = None,
         history: models.HistoryAccess | None = None,
+        announcement: str | None = None,
+        quiet: bool | None = None,
+        keep: models.RetentionInput | None = None,
+        inviters: models.Role | None = None,
+        slow: int | None = None,
+        newcomers: int | None = None,
+        members_mention_all: bool | None = None,
         data: Mapping[str, Any] | None = None,
         tags: list[str] | None = None,
-        directory: str | None = None,
-        unless_blocked: bool | None = None,
         sealable: bool | None = None,
+        picture: str | None = None,
+        access: models.Access | None = None,
+        live: bool | None = None,
         sealed: bool | None = None,
-        type: str | None = None,
+        unless_blocked: bool | None = None,
+        if_none_match: str | None = None,
     ) -> models.Room:
-        """Creates the managed room with the app's key, unless it exists.
+        """Creates the managed room with the app's key, or updates the given fields.
 
-        :param members: The names of the users to add. The creator is a member too, unless the
-        room is managed.
-        :param live: A live room stores no messages. Members who are online get them, or are told
-        how many they missed.
+        :param members: The users to add, each as a name or with a role. Those who have left or
+        were removed stay out, unless the list is exact.
+        :param exact_members: The list has all members. Others are removed, except outsiders, and
+        invitations are withdrawn.
+        :param type: The name of the room's type. Only backends give one.
+        :param directory: The directory in which the room is listed, unless its access is
+        `closed`. This field needs an API key.
+        :param announcement: A text that all members see. An empty text removes the announcement.
+        :param quiet: In a quiet room only admins may write.
+        :param keep: The room's retention. The operator's retention applies too, and may delete
+        messages sooner.
+        :param inviters: The lowest role that may invite.
+        :param slow: The number of seconds that a member must wait between two messages.
+        :param newcomers: The number of seconds that a new member must wait before writing.
+        :param members_mention_all: Every member may send with `mention_all`, and not only
+        admins.
         :param data: The app's own JSON object of up to 2 KiB, which current members can read.
         This field needs an API key.
         :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
         each. This field needs an API key.
-        :param directory: The directory in which the room is listed, unless its access is
-        `closed`. This field needs an API key.
-        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
-        blocked another. The room may then have up to 8 members. This field needs an API key.
         :param sealable: Any member may seal the managed room. This field needs an API key.
+        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
+        picture.
+        :param live: A live room stores no messages. Members who are online get them, or are told
+        how many they missed.
         :param sealed: The room is sealed from its first message. It cannot be live or have
         shared history.
-        :param type: The name of the room's type. Only backends give one.
+        :param unless_blocked: The node refuses the room with `blocked` if one of its members has
+        blocked another. The room may then have up to 8 members. This field needs an API key.
         :param room: The id of a room, or key: and the app's key.
+        :param if_none_match: With *, the request only creates. If the room exists, nothing
+        changes, and the status is 412.
         """
         raw = await self._call(Call(
             "PUT", "/v1/rooms/{room}",
             path={
                 "room": room,
             },
+            header={
+                "If-None-Match": if_none_match,
+            },
             body={
-                "title": title,
                 "members": members,
-                "access": access,
-                "live": live,
+                "exact_members": exact_members,
+                "type": type,
+                "title": title,
+                "directory": directory,
                 "history": history,
+                "announcement": announcement,
+                "quiet": quiet,
+                "keep": keep,
+                "inviters": inviters,
+                "slow": slow,
+                "newcomers": newcomers,
+                "members_mention_all": members_mention_all,
                 "data": data,
                 "tags": tags,
-                "directory": directory,
-                "unless_blocked": unless_blocked,
                 "sealable": sealable,
+                "picture": picture,
+                "access": access,
+                "live": live,
                 "sealed": sealed,
-                "type": type,
+                "unless_blocked": unless_blocked,
             },
         ))
         answer: models.Room = parse(models.Room, raw)
@@ -6758,89 +6723,6 @@ class AsyncRoutes(AsyncTransport):
             },
         ))
         answer: models.Session = parse(models.Session, raw)
-        return answer
-
-    async def upsert_room(
-        self,
-        room: str,
-        *,
-        members: list[str] | None = None,
-        type: str | None = None,
-        title: str | None = None,
-        directory: str | None = None,
-        history: models.HistoryAccess | None = None,
-        announcement: str | None = None,
-        quiet: bool | None = None,
-        keep: models.RetentionInput | None = None,
-        inviters: models.Role | None = None,
-        slow: int | None = None,
-        newcomers: int | None = None,
-        members_mention_all: bool | None = None,
-        data: Mapping[str, Any] | None = None,
-        tags: list[str] | None = None,
-        sealable: bool | None = None,
-        picture: str | None = None,
-        access: models.Access | None = None,
-        live: bool | None = None,
-        sealed: bool | None = None,
-    ) -> models.Room:
-        """Creates the managed room with the app's key, or updates the given settings.
-
-        :param members: The names of the users to add. The creator is a member too, unless the
-        room is managed.
-        :param type: The name of the room's type. Only backends give one.
-        :param directory: The directory in which the room is listed, unless its access is
-        `closed`. This field needs an API key.
-        :param announcement: A text that all members see. An empty text removes the announcement.
-        :param quiet: In a quiet room only admins may write.
-        :param keep: The room's retention. The operator's retention applies too, and may delete
-        messages sooner.
-        :param inviters: The lowest role that may invite.
-        :param slow: The number of seconds that a member must wait between two messages.
-        :param newcomers: The number of seconds that a new member must wait before writing.
-        :param members_mention_all: Every member may send with `mention_all`, and not only
-        admins.
-        :param data: The app's own JSON object of up to 2 KiB, which current members can read.
-        This field needs an API key.
-        :param tags: The tags by which members filter their lists: up to 8, of up to 32 bytes
-        each. This field needs an API key.
-        :param sealable: Any member may seal the managed room. This field needs an API key.
-        :param picture: A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the
-        picture.
-        :param live: A live room stores no messages. Members who are online get them, or are told
-        how many they missed.
-        :param sealed: The room is sealed from its first message. It cannot be live or have
-        shared history.
-        :param room: The id of a room, or key: and the app's key.
-        """
-        raw = await self._call(Call(
-            "PUT", "/v1/rooms/{room}/settings",
-            path={
-                "room": room,
-            },
-            body={
-                "members": members,
-                "type": type,
-                "title": title,
-                "directory": directory,
-                "history": history,
-                "announcement": announcement,
-                "quiet": quiet,
-                "keep": keep,
-                "inviters": inviters,
-                "slow": slow,
-                "newcomers": newcomers,
-                "members_mention_all": members_mention_all,
-                "data": data,
-                "tags": tags,
-                "sealable": sealable,
-                "picture": picture,
-                "access": access,
-                "live": live,
-                "sealed": sealed,
-            },
-        ))
-        answer: models.Room = parse(models.Room, raw)
         return answer
 
     async def issue_token(
@@ -7780,13 +7662,11 @@ class AsyncRoutes(AsyncTransport):
         tenant: str,
         *,
         suspended: bool | None = None,
-        delete_after_days: int | None = None,
     ) -> models.Tenant:
         """Creates, suspends or resumes a tenant.
 
         :param suspended: The tenant's users and bound keys are disconnected, and cannot log in.
-        :param delete_after_days: Schedules the deletion of an existing tenant, as
-        `schedule_tenant_deletion` does. A request without it cancels that.
+        Without this field the tenant stays as it is.
         :param tenant: The name of the tenant.
         """
         raw = await self._call(Call(
@@ -7796,7 +7676,6 @@ class AsyncRoutes(AsyncTransport):
             },
             body={
                 "suspended": suspended,
-                "delete_after_days": delete_after_days,
             },
         ))
         answer: models.Tenant = parse(models.Tenant, raw)
@@ -7844,9 +7723,10 @@ class AsyncRoutes(AsyncTransport):
         max_file_bytes: int | None = None,
         max_messages_per_minute: int | None = None,
     ) -> models.Tenant:
-        """Replaces the quotas of a tenant.
+        """Changes the given quotas of a tenant.
 
-        :param max_users: The greatest number of users. Without it, or with 0, there is no limit.
+        :param max_users: The greatest number of users. 0 removes a quota, and an omitted quota
+        stays.
         :param max_file_bytes: The greatest size of all files together.
         :param max_messages_per_minute: The greatest rate of messages on each node.
         :param tenant: The name of the tenant.
@@ -8112,43 +7992,6 @@ class AsyncRoutes(AsyncTransport):
         answer: models.RightsSettings = parse(models.RightsSettings, raw)
         return answer
 
-    async def put_roster(
-        self,
-        room: str,
-        *,
-        title: str,
-        members: Sequence[models.RosterEntryInput],
-        type: str | None = None,
-        access: models.Access | None = None,
-        tags: list[str] | None = None,
-        data: Mapping[str, Any] | None = None,
-        directory: str | None = None,
-    ) -> models.Room:
-        """Makes a managed room equal to a roster, and creates it if the path has its key.
-
-        :param members: All members. Other members are removed, except outsiders.
-        :param type: The name of the room's type. Without it the room has none.
-        :param data: The room's whole data.
-        :param room: The id of a room, or key: and the app's key.
-        """
-        raw = await self._call(Call(
-            "PUT", "/v1/rooms/{room}/roster",
-            path={
-                "room": room,
-            },
-            body={
-                "title": title,
-                "members": members,
-                "type": type,
-                "access": access,
-                "tags": tags,
-                "data": data,
-                "directory": directory,
-            },
-        ))
-        answer: models.Room = parse(models.Room, raw)
-        return answer
-
     async def add_outsiders(
         self,
         room: str,
@@ -8230,10 +8073,11 @@ class AsyncRoutes(AsyncTransport):
     ) -> models.AppSettings:
         """Changes the given settings of the whole app.
 
-        :param registration: With `closed`, only backends, operators and JWTs create accounts.
-        :param directory: The directory of new users and rooms outside of tenants. Users who
-        register get none.
-        :param room_type: The type of new rooms that are created without one.
+        :param registration: The callers who may create an account with a name and a password.
+        :param directory: The directory of new users and rooms outside of tenants. An empty text
+        removes it.
+        :param room_type: The type of new rooms that are created without one. An empty text
+        removes it.
         :param presence: The visibility of new users' presence, until they change it.
         :param search: Turns on the search for messages, and indexes the earlier ones.
         """

@@ -108,6 +108,9 @@ class Session:
         self._skips_backoff = False
         self._expects_late_login = True
         self._may_replace_token = True
+        self._is_still_logged_in = False  # A refused token is no sign of a logout.
+        self._is_logged_out = False
+        self._refuses_writes = False  # It is logged out, and a new login has failed.
         self.is_away = False
         self._steady_offset = time.time() - time.monotonic()
         self._wall_offset = 0.0
@@ -130,6 +133,11 @@ class Session:
             return me.account_created not in (0, frame.session.account_created)
         return bool(x and me.deployment and (
             x.deployment != me.deployment or (x.incarnation or _ORIGINAL) != me.incarnation))
+
+    def require_login(self) -> None:
+        """Raises if the device was logged out. The next login would deliver what it queues."""
+        if self._refuses_writes:
+            raise RefusedError("revoked", "the device was logged out, and has not logged in again")
 
     async def connection(self) -> Connection:
         while not self.online:
@@ -248,6 +256,7 @@ class Session:
             self._skips_backoff = bool(frame.closing.elsewhere and self.online)
             raise refusal(frame.closing)
         if frame.error and not self.online:
+            self._is_still_logged_in |= bool(frame.error.still_logged_in)
             raise refusal(frame.error)
         if frame.session and not self.online:
             self._accept(frame.session)
@@ -256,6 +265,7 @@ class Session:
         me, is_reset = self.identity, self.is_reset(frame)
         me.is_behind |= bool(me.since) and is_reset
         self.resets += is_reset
+        self._is_still_logged_in |= is_reset and not self.online
         if frame.session and frame.session.account_created:
             me.account_created = frame.session.account_created
             self.save()
@@ -279,6 +289,7 @@ class Session:
         me.since = me.since or session.time
         self.save()
         self._credentials, self._failures, self._may_replace_token = None, 0, True
+        self._is_logged_out = self._refuses_writes = self._is_still_logged_in = False
         self.online = self._connection
         self._logged_in.notify()
         self._on_state(State("online"))
@@ -292,12 +303,15 @@ class Session:
     def _may_retry(self, error: ParleyError) -> bool:
         was_online, self.online = self.online, None
         given = self._credentials
+        is_still_logged_in, self._is_still_logged_in = self._is_still_logged_in, False
+        self._refuses_writes = self._is_logged_out
         if not isinstance(given, Password):  # A token may expire while the node is away.
             self._credentials = None
         expected, self._expects_late_login = self._expects_late_login, error.code != "replaced"
         if error.code == "replaced":
             return expected
         if error.code in ("revoked", "wrong_credentials", "token_expired") and self.identity.token:
+            self._is_logged_out = error.code != "token_expired" and not is_still_logged_in
             self.identity.token = ""
             self.save()
             self._skips_backoff = True

@@ -171,9 +171,9 @@ Reason: TypeAlias = str | Literal[
 
 
 Registration: TypeAlias = str | Literal[
-    "open", "closed"
+    "local", "closed", "open"
 ]
-"""Whether people may create accounts with a name and a password."""
+"""The callers who may create an account with a name and a password."""
 
 
 RegistrationMeans: TypeAlias = str | Literal[
@@ -292,6 +292,8 @@ class Account(Model):
     """A backend has deactivated the account."""
     moderator: bool | None = None
     """The user moderates the watchable rooms of their tenant."""
+    self_registered: bool | None = None
+    """The account has a password, so backends and JWTs cannot log in to it until it is adopted."""
 
 
 class AccountsPage(Model):
@@ -370,7 +372,7 @@ class AppSettings(Model):
     """The settings of the whole app."""
 
     registration: Registration
-    """With `closed`, only backends, operators and JWTs create accounts."""
+    """The callers who may create an account with a name and a password."""
     presence: Visibility
     """The visibility of new users' presence, until they change it."""
     search: bool
@@ -709,8 +711,8 @@ class Closing(Model):
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
     still_logged_in: bool | None = None
-    """With `wrong_credentials`: the short token has ended only because another device was logged
-    out. This device keeps its data, and asks the backend for a new token."""
+    """With `wrong_credentials`: the token has ended, but this device was not logged out. It
+    keeps its data, and logs in with a new token or JWT."""
     retry_after_ms: int | None = None
     """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
@@ -1317,8 +1319,8 @@ class Error(Model):
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
     still_logged_in: bool | None = None
-    """With `wrong_credentials`: the short token has ended only because another device was logged
-    out. This device keeps its data, and asks the backend for a new token."""
+    """With `wrong_credentials`: the token has ended, but this device was not logged out. It
+    keeps its data, and logs in with a new token or JWT."""
     retry_after_ms: int | None = None
     """The number of milliseconds after which the request may be repeated, if it is retryable."""
 
@@ -2664,6 +2666,8 @@ class Problem(Model):
     stopped: bool | None = None
     """A reader has stopped the growing message. The writer gets this field with the code
     `conflict`."""
+    room: str | None = None
+    """With status 412: the room that exists."""
 
 
 class Profile(Model):
@@ -2793,10 +2797,10 @@ class PushWordsInput(Model):
 
 
 class PutQuotasBody(Model):
-    """Replaces the quotas of a tenant."""
+    """Changes the given quotas of a tenant."""
 
     max_users: int | None = None
-    """The greatest number of users. Without it, or with 0, there is no limit."""
+    """The greatest number of users. 0 removes a quota, and an omitted quota stays."""
     max_file_bytes: int | None = None
     """The greatest size of all files together."""
     max_messages_per_minute: int | None = None
@@ -2813,34 +2817,55 @@ class PutRightsProfileBody(Model):
 
 
 class PutRoomBody(Model):
-    """Creates the managed room with the app's key, unless it exists."""
+    """Creates the managed room with the app's key, or updates the given fields."""
 
-    title: str
-    members: list[str] | None = None
-    """The names of the users to add. The creator is a member too, unless the room is managed."""
-    access: Access | None = None
-    live: bool | None = None
-    """A live room stores no messages. Members who are online get them, or are told how many they
-    missed."""
+    members: list[str | RosterEntryInput] | None = None
+    """The users to add, each as a name or with a role. Those who have left or were removed stay
+    out, unless the list is exact."""
+    exact_members: bool | None = None
+    """The list has all members. Others are removed, except outsiders, and invitations are
+    withdrawn."""
+    type: str | None = None
+    """The name of the room's type. Only backends give one."""
+    title: str | None = None
+    directory: str | None = None
+    """The directory in which the room is listed, unless its access is `closed`. This field needs
+    an API key."""
     history: HistoryAccess | None = None
+    announcement: str | None = None
+    """A text that all members see. An empty text removes the announcement."""
+    quiet: bool | None = None
+    """In a quiet room only admins may write."""
+    keep: RetentionInput | None = None
+    """The room's retention. The operator's retention applies too, and may delete messages
+    sooner."""
+    inviters: Role | None = None
+    """The lowest role that may invite."""
+    slow: int | None = None
+    """The number of seconds that a member must wait between two messages."""
+    newcomers: int | None = None
+    """The number of seconds that a new member must wait before writing."""
+    members_mention_all: bool | None = None
+    """Every member may send with `mention_all`, and not only admins."""
     data: dict[str, Any] | None = None
     """The app's own JSON object of up to 2 KiB, which current members can read. This field needs
     an API key."""
     tags: list[str] | None = None
     """The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field
     needs an API key."""
-    directory: str | None = None
-    """The directory in which the room is listed, unless its access is `closed`. This field needs
-    an API key."""
+    sealable: bool | None = None
+    """Any member may seal the managed room. This field needs an API key."""
+    picture: str | None = None
+    """A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture."""
+    access: Access | None = None
+    live: bool | None = None
+    """A live room stores no messages. Members who are online get them, or are told how many they
+    missed."""
+    sealed: bool | None = None
+    """The room is sealed from its first message. It cannot be live or have shared history."""
     unless_blocked: bool | None = None
     """The node refuses the room with `blocked` if one of its members has blocked another. The
     room may then have up to 8 members. This field needs an API key."""
-    sealable: bool | None = None
-    """Any member may seal the managed room. This field needs an API key."""
-    sealed: bool | None = None
-    """The room is sealed from its first message. It cannot be live or have shared history."""
-    type: str | None = None
-    """The name of the room's type. Only backends give one."""
 
 
 class PutRoomTypeBody(Model):
@@ -2862,30 +2887,15 @@ class PutRoomTypeBody(Model):
     The other fields override them, and a role replaces the preset's role of the same name."""
 
 
-class PutRosterBody(Model):
-    """Makes a managed room equal to a roster, and creates it if the path has its key."""
-
-    title: str
-    members: list[RosterEntryInput]
-    """All members. Other members are removed, except outsiders."""
-    type: str | None = None
-    """The name of the room's type. Without it the room has none."""
-    access: Access | None = None
-    tags: list[str] | None = None
-    data: dict[str, Any] | None = None
-    """The room's whole data."""
-    directory: str | None = None
-
-
 class PutSettingsBody(Model):
     """Changes the given settings of the whole app."""
 
     registration: Registration | None = None
-    """With `closed`, only backends, operators and JWTs create accounts."""
+    """The callers who may create an account with a name and a password."""
     directory: str | None = None
-    """The directory of new users and rooms outside of tenants. Users who register get none."""
+    """The directory of new users and rooms outside of tenants. An empty text removes it."""
     room_type: str | None = None
-    """The type of new rooms that are created without one."""
+    """The type of new rooms that are created without one. An empty text removes it."""
     presence: Visibility | None = None
     """The visibility of new users' presence, until they change it."""
     search: bool | None = None
@@ -2896,10 +2906,8 @@ class PutTenantBody(Model):
     """Creates, suspends or resumes a tenant."""
 
     suspended: bool | None = None
-    """The tenant's users and bound keys are disconnected, and cannot log in."""
-    delete_after_days: int | None = None
-    """Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A
-    request without it cancels that."""
+    """The tenant's users and bound keys are disconnected, and cannot log in. Without this field
+    the tenant stays as it is."""
 
 
 class PutUserBody(Model):
@@ -2931,6 +2939,9 @@ class PutUserBody(Model):
     moderator: bool | None = None
     """The user moderates all watchable rooms of their tenant, or without a tenant those that
     have none."""
+    adopt: bool | None = None
+    """The app takes over a self-registered account. That ends its password and logs out its
+    devices."""
 
 
 class QuietHours(Model):
@@ -3718,6 +3729,7 @@ class RoomsPage(Model):
 
 
 class RosterEntryInput(Model):
+    """A member. One without `role` and `app_role` keeps the present role."""
 
     user: str
     role: Role | None = None
@@ -4165,7 +4177,7 @@ class SetPushBody(Model):
     """The token is a PushKit token. It gets only calls, and the device keeps its other token."""
     hide_text: bool | None = None
     """Notifications to this device never contain the text of a message, even if the push app
-    allows that."""
+    allows that. If this or a later field is omitted, the device keeps its value."""
     data_only: bool | None = None
     """FCM sends data messages to this Android device, and the app shows the notifications
     itself."""
@@ -4521,51 +4533,6 @@ class Upload(Model):
     """The size of the file in bytes."""
 
 
-class UpsertRoomBody(Model):
-    """Creates the managed room with the app's key, or updates the given settings."""
-
-    members: list[str] | None = None
-    """The names of the users to add. The creator is a member too, unless the room is managed."""
-    type: str | None = None
-    """The name of the room's type. Only backends give one."""
-    title: str | None = None
-    directory: str | None = None
-    """The directory in which the room is listed, unless its access is `closed`. This field needs
-    an API key."""
-    history: HistoryAccess | None = None
-    announcement: str | None = None
-    """A text that all members see. An empty text removes the announcement."""
-    quiet: bool | None = None
-    """In a quiet room only admins may write."""
-    keep: RetentionInput | None = None
-    """The room's retention. The operator's retention applies too, and may delete messages
-    sooner."""
-    inviters: Role | None = None
-    """The lowest role that may invite."""
-    slow: int | None = None
-    """The number of seconds that a member must wait between two messages."""
-    newcomers: int | None = None
-    """The number of seconds that a new member must wait before writing."""
-    members_mention_all: bool | None = None
-    """Every member may send with `mention_all`, and not only admins."""
-    data: dict[str, Any] | None = None
-    """The app's own JSON object of up to 2 KiB, which current members can read. This field needs
-    an API key."""
-    tags: list[str] | None = None
-    """The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field
-    needs an API key."""
-    sealable: bool | None = None
-    """Any member may seal the managed room. This field needs an API key."""
-    picture: str | None = None
-    """A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture."""
-    access: Access | None = None
-    live: bool | None = None
-    """A live room stores no messages. Members who are online get them, or are told how many they
-    missed."""
-    sealed: bool | None = None
-    """The room is sealed from its first message. It cannot be live or have shared history."""
-
-
 class Usage(Model):
     """A tenant's usage in one month."""
 
@@ -4637,6 +4604,8 @@ class User(Model):
     """A backend has deactivated the account."""
     moderator: bool | None = None
     """The user moderates the watchable rooms of their tenant."""
+    self_registered: bool | None = None
+    """The account has a password, so backends and JWTs cannot log in to it until it is adopted."""
     avatar_url: str | None = None
     """The address at which the node serves the picture that the user has uploaded."""
 

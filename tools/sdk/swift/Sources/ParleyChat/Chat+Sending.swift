@@ -80,7 +80,9 @@ extension Chat {
     @discardableResult
     public func markRead(_ seq: Int, in conversation: String) async throws -> Outcome<Void> {
         try require("seq", seq, atLeast: 0)
-        let outcome = marks.add(try checkedId(conversation), seq)
+        let id = try checkedId(conversation)
+        try session.requireLogin()
+        let outcome = marks.add(id, seq)
         try await rows.commitEvenIfCancelled()
         return outcome
     }
@@ -119,6 +121,7 @@ extension Chat {
     @discardableResult
     public func retry(_ key: Int) async throws -> Bool {
         try requireOpen()
+        try session.requireLogin()
         let isWaiting = outbox.retry(key)
         try await rows.commitEvenIfCancelled()
         return isWaiting
@@ -143,6 +146,7 @@ extension Chat {
         async throws -> Outcome<Answer>
     {
         let id = try checkedId(to)
+        try session.requireLogin()
         let unseenFrom = max(inbox.head(of: id), cache.head(of: id)) + 1
         return try await outbox.add(id, request, fields, files, unseenFrom: unseenFrom)
     }

@@ -77,7 +77,9 @@ final class Session {
     private var notBefore = Int.min
     private var skipsBackoff = false
     private var expectsLateLogin = true
-    private var isStillLoggedIn = false  // The last refusal was due to another device's logout.
+    private var isStillLoggedIn = false  // The last refusal has ended only the token.
+    private var wasReset = false  // Since the last login. A restored node may not know the device.
+    private var refusesWrites = false  // It is logged out, and a new login has failed.
     private var wasNewTokenRefused = false
     private var steadyOffset = wallTime() - steadyTime() * 1000
 
@@ -200,6 +202,11 @@ final class Session {
         }
     }
 
+    /// Throws if the device was logged out. The next login would deliver what it queues.
+    func requireLogin() throws {
+        if refusesWrites { throw ParleyError(.refused, .revoked, "the device was logged out, and has not logged in again") }
+    }
+
     func noteLogout() {
         isLoggedOut = true
         onLoggedOut()
@@ -275,7 +282,7 @@ final class Session {
         links.receive(frame)
         for listener in listeners { listener.receive(frame) }
         changed.fire()
-        if isReset(frame) { (me.isBehind, me.accountCreated) = (me.since != 0, nil) }
+        if isReset(frame) { (me.isBehind, me.accountCreated, wasReset) = (me.since != 0, nil, online == nil) }
         if let created = frame.session?.accountCreated {
             me.accountCreated = created
             save()
@@ -310,6 +317,7 @@ final class Session {
         failures = 0
         online = connection
         (isUnreachable, isLoggedOut, wasNewTokenRefused) = (false, false, false)
+        (wasReset, refusesWrites) = (false, false)
         loggedIn.fire()
         state = .online
     }
@@ -323,6 +331,7 @@ final class Session {
         let (wasOnline, wasLent, wasExpected) = (online != nil, credentials?.token != nil, expectsLateLogin)
         let keepsCache = isStillLoggedIn || error.code == .tokenExpired
         (online, isStillLoggedIn) = (nil, false)
+        refusesWrites = isLoggedOut && !wasReset
         if credentials?.password == nil { credentials = nil }  // A token may expire while the node is away.
         expectsLateLogin = error.code != .replaced
         if error.code == .replaced { return wasExpected }

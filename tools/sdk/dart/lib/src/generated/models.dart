@@ -562,8 +562,8 @@ final class Closing extends Model {
   List<String> get elsewhere => readList(json['elsewhere'], (x) => x as String);
   /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
   bool? get stopped => json['stopped'] == null ? null : json['stopped'] as bool;
-  /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
-  /// keeps its data, and asks the backend for a new token.
+  /// With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and logs
+  /// in with a new token or JWT.
   bool? get stillLoggedIn => json['still_logged_in'] == null ? null : json['still_logged_in'] as bool;
   /// The number of milliseconds after which the request may be repeated, if it is retryable.
   int? get retryAfterMs => json['retry_after_ms'] == null ? null : json['retry_after_ms'] as int;
@@ -861,8 +861,8 @@ final class ErrorInfo extends Model {
   bool get retryable => json['retryable'] as bool;
   /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
   bool? get stopped => json['stopped'] == null ? null : json['stopped'] as bool;
-  /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
-  /// keeps its data, and asks the backend for a new token.
+  /// With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and logs
+  /// in with a new token or JWT.
   bool? get stillLoggedIn => json['still_logged_in'] == null ? null : json['still_logged_in'] as bool;
   /// The number of milliseconds after which the request may be repeated, if it is retryable.
   int? get retryAfterMs => json['retry_after_ms'] == null ? null : json['retry_after_ms'] as int;
@@ -1482,8 +1482,9 @@ final class Privacy extends Model {
 /// The body of a refusal over HTTP, as in RFC 9457.
 final class Problem extends Model {
   Problem({required String type, required String title, required int status, required String code, bool? retryable,
-      String? request, List<String>? done, bool? stopped}) : super(fieldsOf({'type': type, 'title': title, 'status':
-      status, 'code': code, 'retryable': retryable, 'request': request, 'done': done, 'stopped': stopped}));
+      String? request, List<String>? done, bool? stopped, String? room}) : super(fieldsOf({'type': type, 'title':
+      title, 'status': status, 'code': code, 'retryable': retryable, 'request': request, 'done': done, 'stopped':
+      stopped, 'room': room}));
   const Problem.fromJson(super.json);
   /// The type of the problem, which is urn:parley:error: followed by the code.
   String get type => json['type'] as String;
@@ -1500,6 +1501,8 @@ final class Problem extends Model {
   List<String>? get done => json['done'] == null ? null : readList(json['done'], (x) => x as String);
   /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
   bool? get stopped => json['stopped'] == null ? null : json['stopped'] as bool;
+  /// With status 412: the room that exists.
+  String? get room => json['room'] == null ? null : json['room'] as String;
 }
 
 /// The public profile of a user.
@@ -3503,7 +3506,7 @@ final class SetPrivacyRequest extends Request<Privacy> {
 final class SetProfileRequest extends Request<Json> {
   SetProfileRequest({String? displayName, String? avatar}) : super(fieldsOf({'display_name': displayName, 'avatar':
       avatar}));
-  /// The name that people see. It may be empty.
+  /// The name that people see.
   String? get displayName => json['display_name'] == null ? null : json['display_name'] as String;
   /// The address of the user's picture. The form file:SHA256 names a file that the user has uploaded.
   String? get avatar => json['avatar'] == null ? null : json['avatar'] as String;
@@ -3528,7 +3531,8 @@ final class SetPushRequest extends Request<PushState> {
   PushSubscriptionInput? get subscription => json['subscription'] == null ? null : PushSubscriptionInput.fromJson(json['subscription'] as Json);
   /// The token is a PushKit token. It gets only calls, and the device keeps its other token.
   bool? get voip => json['voip'] == null ? null : json['voip'] as bool;
-  /// Notifications to this device never contain the text of a message, even if the push app allows that.
+  /// Notifications to this device never contain the text of a message, even if the push app allows that. If this or
+  /// a later field is omitted, the device keeps its value.
   bool? get hideText => json['hide_text'] == null ? null : json['hide_text'] as bool;
   /// FCM sends data messages to this Android device, and the app shows the notifications itself.
   bool? get dataOnly => json['data_only'] == null ? null : json['data_only'] as bool;

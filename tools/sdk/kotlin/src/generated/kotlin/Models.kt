@@ -3,6 +3,8 @@
 package parley.chat.model
 
 import kotlinx.serialization.DeserializationStrategy
+import kotlinx.serialization.ExperimentalSerializationApi
+import kotlinx.serialization.KeepGeneratedSerializer
 import kotlinx.serialization.SerialName
 import kotlinx.serialization.Serializable
 import kotlinx.serialization.json.JsonContentPolymorphicSerializer
@@ -544,12 +546,16 @@ object Reason {
 }
 
 /**
- * Whether people may create accounts with a name and a password.
+ * The callers who may create an account with a name and a password.
  * Later releases may add values.
  */
 object Registration {
-    const val OPEN = "open"
+    /** The default: only direct callers on loopback, at a node without options for a proxy, an origin or TLS. */
+    const val LOCAL = "local"
+    /** Nobody. Backends and JWTs still create accounts. */
     const val CLOSED = "closed"
+    /** Anybody who can reach a node. */
+    const val OPEN = "open"
 }
 
 /**
@@ -726,26 +732,39 @@ data class Account(
     val deactivated: Boolean? = null,
     /** The user moderates the watchable rooms of their tenant. */
     val moderator: Boolean? = null,
+    /** The account has a password, so backends and JWTs cannot log in to it until it is adopted. */
+    @SerialName("self_registered") val selfRegistered: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
         confined: Boolean?, directory: String?) : this(name, service, created, lastSeen, locked, id, confined,
-        directory, null, null, null, null, null, null)
+        directory, null, null, null, null, null, null, null)
 
     fun copy(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
         confined: Boolean?, directory: String?): Account = copy(name, service, created, lastSeen, locked, id,
-        confined, directory, lockedUntil, lockedByApp, tenant, rights, deactivated, moderator)
+        confined, directory, lockedUntil, lockedByApp, tenant, rights, deactivated, moderator, selfRegistered)
 
     constructor(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
         confined: Boolean?, directory: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, tenant: String?,
         rights: String?) : this(name, service, created, lastSeen, locked, id, confined, directory, lockedUntil,
-        lockedByApp, tenant, rights, null, null)
+        lockedByApp, tenant, rights, null, null, null)
 
     fun copy(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
         confined: Boolean?, directory: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, tenant: String?,
         rights: String?): Account = copy(name, service, created, lastSeen, locked, id, confined, directory,
-        lockedUntil, lockedByApp, tenant, rights, deactivated, moderator)
+        lockedUntil, lockedByApp, tenant, rights, deactivated, moderator, selfRegistered)
+
+    constructor(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
+        confined: Boolean?, directory: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, tenant: String?,
+        rights: String?, deactivated: Boolean?, moderator: Boolean?) : this(name, service, created, lastSeen,
+        locked, id, confined, directory, lockedUntil, lockedByApp, tenant, rights, deactivated, moderator, null)
+
+    fun copy(name: String, service: Boolean, created: Long, lastSeen: Long, locked: Boolean, id: String?,
+        confined: Boolean?, directory: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, tenant: String?,
+        rights: String?, deactivated: Boolean?, moderator: Boolean?): Account = copy(name, service, created,
+        lastSeen, locked, id, confined, directory, lockedUntil, lockedByApp, tenant, rights, deactivated, moderator,
+        selfRegistered)
 }
 
 /** One page of all accounts. */
@@ -829,7 +848,7 @@ data class AnnotationInput @JvmOverloads constructor(
 /** The settings of the whole app. */
 @Serializable
 data class AppSettings(
-    /** With `closed`, only backends, operators and JWTs create accounts. See [Registration]. */
+    /** The callers who may create an account with a name and a password. See [Registration]. */
     val registration: String,
     /** The visibility of new users' presence, until they change it. See [Visibility]. */
     val presence: String,
@@ -1230,8 +1249,8 @@ data class Closing(
     /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
     /**
-     * With `wrong_credentials`: the short token has ended only because another device was logged out. This
-     * device keeps its data, and asks the backend for a new token.
+     * With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and
+     * logs in with a new token or JWT.
      */
     @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
 ) {
@@ -2100,8 +2119,8 @@ data class Error(
     /** The number of milliseconds after which the request may be repeated, if it is retryable. */
     @SerialName("retry_after_ms") val retryAfterMs: Long? = null,
     /**
-     * With `wrong_credentials`: the short token has ended only because another device was logged out. This
-     * device keeps its data, and asks the backend for a new token.
+     * With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and
+     * logs in with a new token or JWT.
      */
     @SerialName("still_logged_in") val stillLoggedIn: Boolean? = null,
 ) {
@@ -3787,7 +3806,19 @@ data class Problem(
     val done: List<String>? = null,
     /** A reader has stopped the growing message. The writer gets this field with the code `conflict`. */
     val stopped: Boolean? = null,
-)
+    /** With status 412: the room that exists. */
+    val room: String? = null,
+) {
+    // The signatures of earlier releases, for Java.
+
+    constructor(type: String, title: String, status: Long, code: String, retryable: Boolean?, request: String?,
+        done: List<String>?, stopped: Boolean?) : this(type, title, status, code, retryable, request, done, stopped,
+        null)
+
+    fun copy(type: String, title: String, status: Long, code: String, retryable: Boolean?, request: String?,
+        done: List<String>?, stopped: Boolean?): Problem = copy(type, title, status, code, retryable, request, done,
+        stopped, room)
+}
 
 /** The public profile of a user. */
 @Serializable
@@ -3942,10 +3973,10 @@ data class PushWordsInput @JvmOverloads constructor(
     var call: String? = null,
 )
 
-/** Replaces the quotas of a tenant. */
+/** Changes the given quotas of a tenant. */
 @Serializable
 data class PutQuotasBody @JvmOverloads constructor(
-    /** The greatest number of users. Without it, or with 0, there is no limit. */
+    /** The greatest number of users. 0 removes a quota, and an omitted quota stays. */
     @SerialName("max_users") var maxUsers: Long? = null,
     /** The greatest size of all files together. */
     @SerialName("max_file_bytes") var maxFileBytes: Long? = null,
@@ -3962,11 +3993,16 @@ data class PutRightsProfileBody @JvmOverloads constructor(
     var deny: List<String>? = null,
 )
 
-/** Creates the managed room with the app's key, unless it exists. */
-@Serializable
+/** Creates the managed room with the app's key, or updates the given fields. */
+@OptIn(ExperimentalSerializationApi::class)
+@KeepGeneratedSerializer
+@Serializable(PutRoomBodySerializer::class)
 data class PutRoomBody @JvmOverloads constructor(
-    var title: String,
-    /** The names of the users to add. The creator is a member too, unless the room is managed. */
+    var title: String? = null,
+    /**
+     * The users to add, each as a name or with a role. Those who have left or were removed stay out, unless the
+     * list is exact.
+     */
     var members: List<String>? = null,
     /** See [Access]. */
     var access: String? = null,
@@ -3994,14 +4030,43 @@ data class PutRoomBody @JvmOverloads constructor(
     var sealed: Boolean? = null,
     /** The name of the room's type. Only backends give one. */
     var type: String? = null,
+    /** More entries of the list `members`, each with a role. */
+    @SerialName("members_with_roles") var membersWithRoles: List<RosterEntryInput>? = null,
+    /** The list has all members. Others are removed, except outsiders, and invitations are withdrawn. */
+    @SerialName("exact_members") var exactMembers: Boolean? = null,
+    /** A text that all members see. An empty text removes the announcement. */
+    var announcement: String? = null,
+    /** In a quiet room only admins may write. */
+    var quiet: Boolean? = null,
+    /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
+    var keep: RetentionInput? = null,
+    /** The lowest role that may invite. See [Role]. */
+    var inviters: String? = null,
+    /** The number of seconds that a member must wait between two messages. */
+    var slow: Long? = null,
+    /** The number of seconds that a new member must wait before writing. */
+    var newcomers: Long? = null,
+    /** Every member may send with `mention_all`, and not only admins. */
+    @SerialName("members_mention_all") var membersMentionAll: Boolean? = null,
+    /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
+    var picture: String? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
-    fun copy(title: String, members: List<String>?, access: String?, live: Boolean?, history: String?,
+    fun copy(title: String?, members: List<String>?, access: String?, live: Boolean?, history: String?,
         data: JsonObject?, tags: List<String>?, directory: String?, unlessBlocked: Boolean?,
         sealable: Boolean?): PutRoomBody = copy(title, members, access, live, history, data, tags, directory,
-        unlessBlocked, sealable, sealed, type)
+        unlessBlocked, sealable, sealed, type, membersWithRoles, exactMembers, announcement, quiet, keep, inviters,
+        slow, newcomers, membersMentionAll, picture)
+
+    fun copy(title: String?, members: List<String>?, access: String?, live: Boolean?, history: String?,
+        data: JsonObject?, tags: List<String>?, directory: String?, unlessBlocked: Boolean?, sealable: Boolean?,
+        sealed: Boolean?, type: String?): PutRoomBody = copy(title, members, access, live, history, data, tags,
+        directory, unlessBlocked, sealable, sealed, type, membersWithRoles, exactMembers, announcement, quiet, keep,
+        inviters, slow, newcomers, membersMentionAll, picture)
 }
+
+internal object PutRoomBodySerializer : MembersSerializer<PutRoomBody>(PutRoomBody.generatedSerializer())
 
 /** Creates or replaces a room type. */
 @Serializable
@@ -4036,30 +4101,14 @@ data class PutRoomTypeBody @JvmOverloads constructor(
         watcherRole, preset)
 }
 
-/** Makes a managed room equal to a roster, and creates it if the path has its key. */
-@Serializable
-data class PutRosterBody @JvmOverloads constructor(
-    var title: String,
-    /** All members. Other members are removed, except outsiders. */
-    var members: List<RosterEntryInput>,
-    /** The name of the room's type. Without it the room has none. */
-    var type: String? = null,
-    /** See [Access]. */
-    var access: String? = null,
-    var tags: List<String>? = null,
-    /** The room's whole data. */
-    var data: JsonObject? = null,
-    var directory: String? = null,
-)
-
 /** Changes the given settings of the whole app. */
 @Serializable
 data class PutSettingsBody @JvmOverloads constructor(
-    /** With `closed`, only backends, operators and JWTs create accounts. See [Registration]. */
+    /** The callers who may create an account with a name and a password. See [Registration]. */
     var registration: String? = null,
-    /** The directory of new users and rooms outside of tenants. Users who register get none. */
+    /** The directory of new users and rooms outside of tenants. An empty text removes it. */
     var directory: String? = null,
-    /** The type of new rooms that are created without one. */
+    /** The type of new rooms that are created without one. An empty text removes it. */
     @SerialName("room_type") var roomType: String? = null,
     /** The visibility of new users' presence, until they change it. See [Visibility]. */
     var presence: String? = null,
@@ -4070,18 +4119,12 @@ data class PutSettingsBody @JvmOverloads constructor(
 /** Creates, suspends or resumes a tenant. */
 @Serializable
 data class PutTenantBody @JvmOverloads constructor(
-    /** The tenant's users and bound keys are disconnected, and cannot log in. */
-    var suspended: Boolean? = null,
     /**
-     * Schedules the deletion of an existing tenant, as `schedule_tenant_deletion` does. A request without it
-     * cancels that.
+     * The tenant's users and bound keys are disconnected, and cannot log in. Without this field the tenant
+     * stays as it is.
      */
-    @SerialName("delete_after_days") var deleteAfterDays: Long? = null,
-) {
-    // The signatures of earlier releases, for Java.
-
-    fun copy(suspended: Boolean?): PutTenantBody = copy(suspended, deleteAfterDays)
-}
+    var suspended: Boolean? = null,
+)
 
 /** Creates an account without a password, or changes the given fields. */
 @Serializable
@@ -4115,16 +4158,23 @@ data class PutUserBody @JvmOverloads constructor(
     @SerialName("avatar_from_user") var avatarFromUser: Boolean? = null,
     /** The user moderates all watchable rooms of their tenant, or without a tenant those that have none. */
     var moderator: Boolean? = null,
+    /** The app takes over a self-registered account. That ends its password and logs out its devices. */
+    var adopt: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     fun copy(displayName: String?, avatar: String?, locked: Boolean?, confined: Boolean?, directory: String?,
         data: JsonObject?): PutUserBody = copy(displayName, avatar, locked, confined, directory, data, lockedUntil,
-        rights, avatarFromUser, moderator)
+        rights, avatarFromUser, moderator, adopt)
 
     fun copy(displayName: String?, avatar: String?, locked: Boolean?, confined: Boolean?, directory: String?,
         data: JsonObject?, lockedUntil: JsonPrimitive?, rights: String?): PutUserBody = copy(displayName, avatar,
-        locked, confined, directory, data, lockedUntil, rights, avatarFromUser, moderator)
+        locked, confined, directory, data, lockedUntil, rights, avatarFromUser, moderator, adopt)
+
+    fun copy(displayName: String?, avatar: String?, locked: Boolean?, confined: Boolean?, directory: String?,
+        data: JsonObject?, lockedUntil: JsonPrimitive?, rights: String?, avatarFromUser: Boolean?,
+        moderator: Boolean?): PutUserBody = copy(displayName, avatar, locked, confined, directory, data,
+        lockedUntil, rights, avatarFromUser, moderator, adopt)
 }
 
 /**
@@ -5272,6 +5322,7 @@ data class RoomsPage(
     fun copy(rooms: List<Room>, next: String?): RoomsPage = copy(rooms, next, incomplete)
 }
 
+/** A member. One without `role` and `app_role` keeps the present role. */
 @Serializable
 data class RosterEntryInput @JvmOverloads constructor(
     var user: String,
@@ -5961,7 +6012,10 @@ data class SetPushBody @JvmOverloads constructor(
     var subscription: PushSubscriptionInput? = null,
     /** The token is a PushKit token. It gets only calls, and the device keeps its other token. */
     var voip: Boolean? = null,
-    /** Notifications to this device never contain the text of a message, even if the push app allows that. */
+    /**
+     * Notifications to this device never contain the text of a message, even if the push app allows that. If
+     * this or a later field is omitted, the device keeps its value.
+     */
     @SerialName("hide_text") var hideText: Boolean? = null,
     /** FCM sends data messages to this Android device, and the app shows the notifications itself. */
     @SerialName("data_only") var dataOnly: Boolean? = null,
@@ -6416,51 +6470,6 @@ data class Upload(
     val size: Long,
 )
 
-/** Creates the managed room with the app's key, or updates the given settings. */
-@Serializable
-data class UpsertRoomBody @JvmOverloads constructor(
-    /** The names of the users to add. The creator is a member too, unless the room is managed. */
-    var members: List<String>? = null,
-    /** The name of the room's type. Only backends give one. */
-    var type: String? = null,
-    var title: String? = null,
-    /** The directory in which the room is listed, unless its access is `closed`. This field needs an API key. */
-    var directory: String? = null,
-    /** See [HistoryAccess]. */
-    var history: String? = null,
-    /** A text that all members see. An empty text removes the announcement. */
-    var announcement: String? = null,
-    /** In a quiet room only admins may write. */
-    var quiet: Boolean? = null,
-    /** The room's retention. The operator's retention applies too, and may delete messages sooner. */
-    var keep: RetentionInput? = null,
-    /** The lowest role that may invite. See [Role]. */
-    var inviters: String? = null,
-    /** The number of seconds that a member must wait between two messages. */
-    var slow: Long? = null,
-    /** The number of seconds that a new member must wait before writing. */
-    var newcomers: Long? = null,
-    /** Every member may send with `mention_all`, and not only admins. */
-    @SerialName("members_mention_all") var membersMentionAll: Boolean? = null,
-    /** The app's own JSON object of up to 2 KiB, which current members can read. This field needs an API key. */
-    var data: JsonObject? = null,
-    /**
-     * The tags by which members filter their lists: up to 8, of up to 32 bytes each. This field needs an API
-     * key.
-     */
-    var tags: List<String>? = null,
-    /** Any member may seal the managed room. This field needs an API key. */
-    var sealable: Boolean? = null,
-    /** A PNG, JPEG, GIF or WebP of up to 40 KiB. An empty one removes the picture. */
-    var picture: String? = null,
-    /** See [Access]. */
-    var access: String? = null,
-    /** A live room stores no messages. Members who are online get them, or are told how many they missed. */
-    var live: Boolean? = null,
-    /** The room is sealed from its first message. It cannot be live or have shared history. */
-    var sealed: Boolean? = null,
-)
-
 /** A tenant's usage in one month. */
 @Serializable
 data class Usage(
@@ -6532,39 +6541,55 @@ data class User(
     val deactivated: Boolean? = null,
     /** The user moderates the watchable rooms of their tenant. */
     val moderator: Boolean? = null,
+    /** The account has a password, so backends and JWTs cannot log in to it until it is adopted. */
+    @SerialName("self_registered") val selfRegistered: Boolean? = null,
 ) {
     // The signatures of earlier releases, for Java.
 
     constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?) : this(name, displayName, avatar, locked, id,
-        repeated, confined, directory, data, null, null, null, null, null, null, null, null)
+        repeated, confined, directory, data, null, null, null, null, null, null, null, null, null)
 
     fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?): User = copy(name, displayName, avatar, locked,
         id, repeated, confined, directory, data, tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers,
-        deactivated, moderator)
+        deactivated, moderator, selfRegistered)
 
     constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
         avatarUrl: String?) : this(name, displayName, avatar, locked, id, repeated, confined, directory, data,
-        tenant, rights, avatarUrl, null, null, null, null, null)
+        tenant, rights, avatarUrl, null, null, null, null, null, null)
 
     fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
         avatarUrl: String?): User = copy(name, displayName, avatar, locked, id, repeated, confined, directory, data,
-        tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers, deactivated, moderator)
+        tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers, deactivated, moderator, selfRegistered)
 
     constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
         avatarUrl: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, maxUsers: Long?) : this(name,
         displayName, avatar, locked, id, repeated, confined, directory, data, tenant, rights, avatarUrl,
-        lockedUntil, lockedByApp, maxUsers, null, null)
+        lockedUntil, lockedByApp, maxUsers, null, null, null)
 
     fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
         confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
         avatarUrl: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, maxUsers: Long?): User = copy(name,
         displayName, avatar, locked, id, repeated, confined, directory, data, tenant, rights, avatarUrl,
-        lockedUntil, lockedByApp, maxUsers, deactivated, moderator)
+        lockedUntil, lockedByApp, maxUsers, deactivated, moderator, selfRegistered)
+
+    constructor(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
+        avatarUrl: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, maxUsers: Long?,
+        deactivated: Boolean?, moderator: Boolean?) : this(name, displayName, avatar, locked, id, repeated,
+        confined, directory, data, tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers, deactivated,
+        moderator, null)
+
+    fun copy(name: String, displayName: String, avatar: String, locked: Boolean, id: String?, repeated: Boolean?,
+        confined: Boolean?, directory: String?, data: JsonObject?, tenant: String?, rights: String?,
+        avatarUrl: String?, lockedUntil: JsonPrimitive?, lockedByApp: Boolean?, maxUsers: Long?,
+        deactivated: Boolean?, moderator: Boolean?): User = copy(name, displayName, avatar, locked, id, repeated,
+        confined, directory, data, tenant, rights, avatarUrl, lockedUntil, lockedByApp, maxUsers, deactivated,
+        moderator, selfRegistered)
 }
 
 /**

@@ -69,7 +69,6 @@ import parley.chat.model.PutQuotasBody
 import parley.chat.model.PutRightsProfileBody
 import parley.chat.model.PutRoomBody
 import parley.chat.model.PutRoomTypeBody
-import parley.chat.model.PutRosterBody
 import parley.chat.model.PutSettingsBody
 import parley.chat.model.PutTenantBody
 import parley.chat.model.PutUserBody
@@ -108,7 +107,6 @@ import parley.chat.model.Thread
 import parley.chat.model.ThreadsPage
 import parley.chat.model.UnreadThreadsPage
 import parley.chat.model.Upload
-import parley.chat.model.UpsertRoomBody
 import parley.chat.model.Usage
 import parley.chat.model.User
 import parley.chat.model.UserExport
@@ -1600,25 +1598,31 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Change?> = eagerly { dissolveRoom(room) }
 
     /**
-     * Creates the managed room with the app's key, unless it exists.
+     * Creates the managed room with the app's key, or updates the given fields.
      * @param room The id of a room, or key: and the app's key.
+     * @param ifNoneMatch With *, the request only creates. If the room exists, nothing changes, and the status
+     * is 412.
      */
     @JvmSynthetic
     suspend fun putRoom(
         room: String,
         body: PutRoomBody,
+        ifNoneMatch: String? = null,
     ): Room = http.call(
         "PUT",
         "/v1/rooms/{room}",
         path = mapOf("room" to room),
+        header = mapOf("If-None-Match" to ifNoneMatch),
         body = jsonBody(PutRoomBody.serializer(), body),
     ).let { parse(Room.serializer(), it) }
 
-    /** Creates the managed room with the app's key, unless it exists. */
+    /** Creates the managed room with the app's key, or updates the given fields. */
+    @JvmOverloads
     fun putRoomAsync(
         room: String,
         body: PutRoomBody,
-    ): CompletableFuture<Room> = eagerly { putRoom(room, body) }
+        ifNoneMatch: String? = null,
+    ): CompletableFuture<Room> = eagerly { putRoom(room, body, ifNoneMatch) }
 
     /**
      * Pins a message for all members.
@@ -2073,27 +2077,6 @@ abstract class Routes internal constructor(
         name: String,
         body: ImportAccountBody,
     ): CompletableFuture<Session> = eagerly { importAccount(name, body) }
-
-    /**
-     * Creates the managed room with the app's key, or updates the given settings.
-     * @param room The id of a room, or key: and the app's key.
-     */
-    @JvmSynthetic
-    suspend fun upsertRoom(
-        room: String,
-        body: UpsertRoomBody,
-    ): Room = http.call(
-        "PUT",
-        "/v1/rooms/{room}/settings",
-        path = mapOf("room" to room),
-        body = jsonBody(UpsertRoomBody.serializer(), body),
-    ).let { parse(Room.serializer(), it) }
-
-    /** Creates the managed room with the app's key, or updates the given settings. */
-    fun upsertRoomAsync(
-        room: String,
-        body: UpsertRoomBody,
-    ): CompletableFuture<Room> = eagerly { upsertRoom(room, body) }
 
     /**
      * Issues a short token for a user, and creates the account if it does not exist.
@@ -2919,7 +2902,7 @@ abstract class Routes internal constructor(
     ): CompletableFuture<Tenant> = eagerly { deleteTenant(tenant) }
 
     /**
-     * Replaces the quotas of a tenant.
+     * Changes the given quotas of a tenant.
      * @param tenant The name of the tenant.
      */
     @JvmSynthetic
@@ -2933,7 +2916,7 @@ abstract class Routes internal constructor(
         body = jsonBody(PutQuotasBody.serializer(), body),
     ).let { parse(Tenant.serializer(), it) }
 
-    /** Replaces the quotas of a tenant. */
+    /** Changes the given quotas of a tenant. */
     fun putQuotasAsync(
         tenant: String,
         body: PutQuotasBody,
@@ -3163,27 +3146,6 @@ abstract class Routes internal constructor(
 
     /** Shows all room types and profiles of rights. */
     fun listRightsAsync(): CompletableFuture<RightsSettings> = eagerly { listRights() }
-
-    /**
-     * Makes a managed room equal to a roster, and creates it if the path has its key.
-     * @param room The id of a room, or key: and the app's key.
-     */
-    @JvmSynthetic
-    suspend fun putRoster(
-        room: String,
-        body: PutRosterBody,
-    ): Room = http.call(
-        "PUT",
-        "/v1/rooms/{room}/roster",
-        path = mapOf("room" to room),
-        body = jsonBody(PutRosterBody.serializer(), body),
-    ).let { parse(Room.serializer(), it) }
-
-    /** Makes a managed room equal to a roster, and creates it if the path has its key. */
-    fun putRosterAsync(
-        room: String,
-        body: PutRosterBody,
-    ): CompletableFuture<Room> = eagerly { putRoster(room, body) }
 
     /**
      * Adds users of no tenant to a tenant's room.

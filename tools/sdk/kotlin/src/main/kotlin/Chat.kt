@@ -211,7 +211,12 @@ class Chat private constructor(
     @JvmSynthetic
     suspend fun markRead(to: String, seq: Long): Deferred<Unit> {
         require(seq >= 0) { "seq must be at least 0, not $seq" }
-        return withContext(NonCancellable) { tasks.call { marks.add(idOf(to), seq).also { rows.commit() } } }
+        return withContext(NonCancellable) {
+            tasks.call {
+                session.requireLogin()
+                marks.add(idOf(to), seq).also { rows.commit() }
+            }
+        }
     }
 
     /** Shows the other members that the user is typing. An app may call it at each key. */
@@ -251,7 +256,10 @@ class Chat private constructor(
 
     /** Sends a refused entry of [unsent] again, after all others. Returns false if it is not refused, or as `restored`. */
     @JvmSynthetic
-    suspend fun retry(key: Long): Boolean = tasks.call { outbox.retry(key) }
+    suspend fun retry(key: Long): Boolean = tasks.call {
+        session.requireLogin()
+        outbox.retry(key)
+    }
 
     /** Removes an entry of [unsent] that the node has refused. */
     fun discard(key: Long) = tasks.spawn { outbox.discard(key) }
@@ -387,6 +395,7 @@ class Chat private constructor(
         answerIn: (ServerFrame) -> T?,
     ): Deferred<T> = withContext(NonCancellable) {
         tasks.call {
+            session.requireLogin()
             val id = idOf(to)
             val unseenFrom = maxOf(inbox.headOf(id), cache.headOf(id)) + 1
             outbox.add(id, request, jsonOf(fields).jsonObject, files, unseenFrom, answerIn)

@@ -72,7 +72,10 @@ internal class Session(
     private var notBefore = Long.MIN_VALUE
     private var skipsBackoff = false
     private var expectsLateLogin = true
-    private var isStillLoggedIn = false // The last refusal was due to another device's logout.
+    private var isStillLoggedIn = false // The last refusal has ended only the token.
+    private var wasReset = false // Since the last login. A restored node may not know the device.
+    private var isLoggedOut = false
+    private var refusesWrites = false // It is logged out, and a new login has failed.
     private var wasNewTokenRefused = false
     var isAway = false
         private set
@@ -158,6 +161,11 @@ internal class Session(
         woken.fire()
     }
 
+    /** Throws if the device was logged out. The next login would deliver what it queues. */
+    fun requireLogin() {
+        if (refusesWrites) throw RefusedException("revoked", "the device was logged out, and has not logged in again")
+    }
+
     suspend fun keepOnline(): Nothing {
         while (true) {
             state.value = State(Phase.CONNECTING)
@@ -235,6 +243,7 @@ internal class Session(
         if (isReset(frame)) {
             if (me.since != 0L) me.isBehind = true
             me.accountCreated = null
+            wasReset = online == null
         }
         frame.session?.accountCreated?.let {
             me.accountCreated = it
@@ -267,6 +276,9 @@ internal class Session(
         save()
         credentials = null
         wasNewTokenRefused = false
+        wasReset = false
+        isLoggedOut = false
+        refusesWrites = false
         failures = 0
         online = connection
         isUnreachable = false
@@ -286,12 +298,14 @@ internal class Session(
         val wasExpected = expectsLateLogin
         val keepsCache = isStillLoggedIn || error.code == "token_expired"
         isStillLoggedIn = false
+        refusesWrites = isLoggedOut
         online = null
         credentials = given as? Password // A token may expire while the node is away.
         expectsLateLogin = error.code != "replaced"
         if (error.code == "replaced") return wasExpected
         if (error.code in setOf("revoked", "wrong_credentials", "token_expired") && me.token.isNotEmpty()) {
             if (!keepsCache) onLoggedOut()
+            isLoggedOut = !keepsCache && !wasReset
             me.token = ""
             save()
             skipsBackoff = true

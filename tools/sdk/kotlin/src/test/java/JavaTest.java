@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,6 +23,8 @@ import parley.chat.Token;
 import parley.chat.model.ErrorCode;
 import parley.chat.model.ImportAccountBody;
 import parley.chat.model.PollInput;
+import parley.chat.model.PutRoomBody;
+import parley.chat.model.RosterEntryInput;
 import parley.chat.model.SendMessageBody;
 import parley.chat.model.Sent;
 
@@ -47,6 +50,20 @@ class JavaTest {
     assertEquals("Paid", texts.take());
     assertEquals(1, seq);
     chat.close();
+  }
+
+  @Test
+  void aRoomTakesNamesAndRoles() {
+    String key = "key:" + ada.name;
+    List<String> names = Arrays.asList(ada.name);
+    PutRoomBody body = new PutRoomBody("Yard", names, "open");
+    Node.backend.putRoomAsync(key, body).join();
+    body.setMembersWithRoles(Arrays.asList(new RosterEntryInput(bob.name, "admin")));
+    body.setExactMembers(true);
+    assertEquals(2, Node.backend.putRoomAsync(key, body).join().getMembers());
+    CompletionException refusal =
+        assertThrows(CompletionException.class, Node.backend.putRoomAsync(key, body, "*")::join);
+    assertEquals(ErrorCode.CONFLICT, ((RefusedException) refusal.getCause()).getCode());
   }
 
   @Test

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.assertThrows
 import parley.chat.model.ContentMessage
 import parley.chat.model.ErrorCode
 import parley.chat.model.FileInput
+import parley.chat.model.PutRoomBody
+import parley.chat.model.RosterEntryInput
 import parley.chat.model.SendMessageBody
 import parley.chat.model.UnknownMessage
 import java.net.InetAddress
@@ -35,6 +37,14 @@ class BackendTest {
         val refusal = assertThrows<RefusedException> { Node.backend.getProfile("@nobody-here") }
         assertEquals(ErrorCode.UNKNOWN_USER, refusal.code)
         assertTrue(refusal.text.isNotEmpty())
+    }
+
+    @Test
+    fun `names and members with roles are one list in JSON`() {
+        val body = PutRoomBody("t", listOf("ada"), membersWithRoles = listOf(RosterEntryInput("bob", "admin")))
+        val text = """{"title":"t","members":["ada",{"user":"bob","role":"admin"}]}"""
+        assertEquals(text, parleyJson.encodeToString(PutRoomBody.serializer(), body))
+        assertEquals(body, parleyJson.decodeFromString(PutRoomBody.serializer(), text))
     }
 
     @Test

@@ -602,8 +602,8 @@ public struct Closing: JSONRecord {
     public var elsewhere: [String] { field("elsewhere") }
     /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
     public var stopped: Bool? { field("stopped") }
-    /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
-    /// keeps its data, and asks the backend for a new token.
+    /// With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and
+    /// logs in with a new token or JWT.
     public var stillLoggedIn: Bool? { field("still_logged_in") }
     /// The number of milliseconds after which the request may be repeated, if it is retryable.
     public var retryAfterMs: Int? { field("retry_after_ms") }
@@ -887,8 +887,8 @@ public struct Refusal: JSONRecord {
     public var retryable: Bool { field("retryable") }
     /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
     public var stopped: Bool? { field("stopped") }
-    /// With `wrong_credentials`: the short token has ended only because another device was logged out. This device
-    /// keeps its data, and asks the backend for a new token.
+    /// With `wrong_credentials`: the token has ended, but this device was not logged out. It keeps its data, and
+    /// logs in with a new token or JWT.
     public var stillLoggedIn: Bool? { field("still_logged_in") }
     /// The number of milliseconds after which the request may be repeated, if it is retryable.
     public var retryAfterMs: Int? { field("retry_after_ms") }
@@ -1585,6 +1585,8 @@ public struct Problem: JSONRecord {
     public var done: [String]? { field("done") }
     /// A reader has stopped the growing message. The writer gets this field with the code `conflict`.
     public var stopped: Bool? { field("stopped") }
+    /// With status 412: the room that exists.
+    public var room: String? { field("room") }
 }
 
 /// The public profile of a user.

@@ -1854,7 +1854,7 @@ public struct SetProfileRequest: ChatRequest {
         self.avatar = avatar
     }
 
-    /// The name that people see. It may be empty.
+    /// The name that people see.
     public var displayName: String? { get { field("display_name") } set { json["display_name"] = newValue.json } }
     /// The address of the user's picture. The form file:SHA256 names a file that the user has uploaded.
     public var avatar: String? { get { field("avatar") } set { json["avatar"] = newValue.json } }
@@ -1901,7 +1901,8 @@ public struct SetPushRequest: ChatRequest {
     public var subscription: PushSubscriptionInput? { get { field("subscription") } set { json["subscription"] = newValue.json } }
     /// The token is a PushKit token. It gets only calls, and the device keeps its other token.
     public var voip: Bool? { get { field("voip") } set { json["voip"] = newValue.json } }
-    /// Notifications to this device never contain the text of a message, even if the push app allows that.
+    /// Notifications to this device never contain the text of a message, even if the push app allows that. If this
+    /// or a later field is omitted, the device keeps its value.
     public var hideText: Bool? { get { field("hide_text") } set { json["hide_text"] = newValue.json } }
     /// FCM sends data messages to this Android device, and the app shows the notifications itself.
     public var dataOnly: Bool? { get { field("data_only") } set { json["data_only"] = newValue.json } }
