@@ -123,6 +123,7 @@ class OneNode(Moves):
         lines = self.exported(*NORTH, "--files", "saved")
         self.delete_tenant("north")
         self.assertEqual(self.exported(*NORTH), lines[:3])
+        self.does(self.key, "PUT tenants/north", {})
         self.assertEqual(self.imports(lines, *NORTH, "--files", "saved").stderr, "")
         self.assert_lines(self.exported(*NORTH), lines)
         self.assertEqual(self.view(), before)

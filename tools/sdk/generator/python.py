@@ -92,9 +92,6 @@ def _type(api: Api, schema: Schema, *, argument: bool = False, prefix: str = "")
         return "bytes"
     if "items" in schema:
         item = _type(api, schema["items"], prefix=prefix)
-        if argument and item.startswith("str | "):  # A list[str] is no list[str | X].
-            return (f"list[str] | Sequence[{item.removeprefix('str | ')}]\n"
-                    f"            | list[{item}]")
         # A text is a sequence of texts, too, and would be sent letter by letter.
         return f"{'Sequence' if argument and item != 'str' else 'list'}[{item}]"
     if schema.get("type") == "object" and not schema.get("properties"):

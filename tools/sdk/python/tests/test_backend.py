@@ -257,3 +257,5 @@ def test_a_room_takes_names_and_roles_and_may_only_be_created(node: Node) -> Non
         ada: "member", bob: "admin"}
     with pytest.raises(RefusedError, match="conflict"):
         node.backend.put_room(key, title="Other", if_none_match="*")
+    with pytest.raises(RefusedError, match="malformed"):
+        node.backend.put_room(key, members=ada)

@@ -1977,8 +1977,7 @@ class Routes(Transport):
         self,
         room: str,
         *,
-        members: list[str] | Sequence[models.RosterEntryInput]
-            | list[str | models.RosterEntryInput] | None = None,
+        members: Sequence[str | models.RosterEntryInput] | None = None,
         exact_members: bool | None = None,
         type: str | None = None,
         title: str | None = None,
@@ -6147,8 +6146,7 @@ class AsyncRoutes(AsyncTransport):
         self,
         room: str,
         *,
-        members: list[str] | Sequence[models.RosterEntryInput]
-            | list[str | models.RosterEntryInput] | None = None,
+        members: Sequence[str | models.RosterEntryInput] | None = None,
         exact_members: bool | None = None,
         type: str | None = None,
         title: str | None = None,

@@ -204,7 +204,8 @@ final class Session {
 
     /// Throws if the device was logged out. The next login would deliver what it queues.
     func requireLogin() throws {
-        if refusesWrites { throw ParleyError(.refused, .revoked, "the device was logged out, and has not logged in again") }
+        guard refusesWrites else { return }
+        throw ParleyError(.refused, .revoked, "the device was logged out, and has not logged in again")
     }
 
     func noteLogout() {
