@@ -248,7 +248,7 @@ def test_a_sealed_direct_chat_shows_and_takes_no_words(
     for name in ("sealer", "reader"):
         full_node.backend.register(name=name, password="correct horse")
         parley("keys", "create", user=name)
-    token = full_node.backend.issue_token("@reader").token
+    token = full_node.backend.log_in(name="reader", password="correct horse").token
     parley("send", "--to", "reader", "plain")
     parley("seal", "--to", "reader")
     parley("send", "--to", "reader", "secret")
