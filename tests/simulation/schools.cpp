@@ -142,6 +142,8 @@ void schools::look_back() {
       expect(std::get<wire::accounts_page>(said).accounts.size() == 2,
              "the other tenant has not its two users");
     });
+  script_.add([this]() -> patient_client& { return vendor_; },
+              [this] { return wire::put_tenant{gone_.name}; });
   script_.add(backend(gone_),
               [] { return wire::create_room{.title = "again", .members{}, .key = "class"}; });
   script_.add(

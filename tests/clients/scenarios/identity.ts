@@ -109,6 +109,30 @@ export const identity: Scenario[] = [{
     assert.deepEqual(await bob.textsWith(ada), ["before", "last"]);
   },
 }, {
+  rule: "D4", claim: "a device that was revoked while offline refuses new sends until a login succeeds",
+  needs: "store",
+  async run({ bob, another, addBackend }) {
+    const phone = await another();
+    const { tokens } = await addBackend(phone);
+    await phone.open();
+    await phone.online();
+    await phone.goOffline();
+    await phone.queue(bob, "before");
+    await phone.user.revokeDevices();
+    const { issue } = tokens;
+    let attempts = 0;
+    tokens.issue = () => Promise.reject(new Error(`attempt ${++attempts} has no session`));
+    phone.proxy.down = false;
+    await becomes(() => attempts > 1, true);
+    const late = phone.begin(bob, "after");
+    assert.equal(await late.queued, false, "the message is queued");
+    await assert.rejects(late.done, { code: "revoked" });
+    tokens.issue = issue;
+    await phone.online();
+    await phone.send(bob, "last");
+    assert.deepEqual(await bob.textsWith(phone), ["before", "last"]);
+  },
+}, {
   rule: "K7", claim: "a logout on another device leaves the cache", needs: "cache", shortTokens: true,
   async run(stage) {
     const { ada, proxy } = stage;
