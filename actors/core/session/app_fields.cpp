@@ -186,6 +186,10 @@ struct needs_safe_defaults {
     return x.adopt;
   }
 
+  bool operator()(const wire::set_profile& x) const {
+    return !x.display_name || !x.avatar;
+  }
+
   bool operator()(const wire::put_settings&) const {
     return true;
   }
