@@ -136,6 +136,7 @@ BOOST_FIXTURE_TEST_CASE(who_blocked_is_shown_no_chat_when_the_writer_is_deleted,
 
 BOOST_FIXTURE_TEST_CASE(two_who_are_deleted_at_once_leave_no_names_and_no_orders, governed_town) {
   does("bob", wire::send{{}, "ada", ++counter, 0, {{}, words}});
+  allow_closing();
   say(lines["ada"], 999, wire::close_account{});
   lines.erase("ada");
   close_bob();

@@ -46,7 +46,18 @@ struct governed_town : town {
     order(admin::give_command{std::string{"bob"}, erase_user{since}});
   }
 
+  /// The users of a town are the app's, so only a rights profile lets them close their accounts.
+  void allow_closing() {
+    auto token = make_token();
+    import("backend", device_id{1}, token, record::role::service);
+    lines["backend"] = log_in("backend", token);
+    does("backend", wire::rights_profile{"default", {"close_account"}});
+    rest();
+  }
+
   void close_bob() {
+    if (!lines.contains("backend"))
+      allow_closing();
     say(lines["bob"], 999, wire::close_account{});
     lines.erase("bob");
     for (int i = 0; i < 5; ++i)

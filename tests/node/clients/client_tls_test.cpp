@@ -21,6 +21,11 @@ struct fixture {
   node_process node{std::vector<std::string>{"--tls-self-signed"}};
   temp_dir files;
 
+  fixture() {
+    device{node, "service", node.service_token()}.ask<wire::app_settings>(
+      wire::put_settings{wire::registration::open});
+  }
+
   /// What `parley` ends with and says when it wants to send as nobody.
   std::pair<int, std::string> parley(std::vector<std::string> how) {
     std::vector<std::string> command{PARLEY, "--connect",   node.endpoint(), "--user",

@@ -149,15 +149,17 @@ BOOST_AUTO_TEST_CASE(devices_hear_of_a_new_one_at_once_or_when_they_come_back) {
 }
 
 BOOST_AUTO_TEST_CASE(a_closed_account_leaves_neither_words_nor_name_in_a_room) {
-  auto room = room_of(ada, {"bob"});
-  bob.ask<wire::sent>(wire::send{room, {}, 1, 0, {{}, "my address"}});
+  register_person(node, "eve");
+  device eve{node, "eve"};
+  auto room = room_of(ada, {"eve"});
+  eve.ask<wire::sent>(wire::send{room, {}, 1, 0, {{}, "my address"}});
   ada.ask<wire::sent>(wire::send{room, {}, 1, 0, {{}, "her own words"}});
-  bob.ask<wire::done>(wire::close_account{});
+  eve.ask<wire::done>(wire::close_account{});
   node.kill();
   node.start();
   ada.reconnect(node);
   auto has_name = [](const held<wire::message>& x) {
-    return x.bytes.bytes().find("bob") != std::string_view::npos;
+    return x.bytes.bytes().find("eve") != std::string_view::npos;
   };
   wait_until("the name is gone", [&] { return std::ranges::none_of(ada.history(room), has_name); });
   BOOST_TEST(texts_in(ada, room) == words{"her own words"});

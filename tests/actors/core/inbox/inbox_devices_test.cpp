@@ -18,6 +18,17 @@ namespace {
 constexpr auto day = std::chrono::microseconds{std::chrono::hours{24}};
 
 struct fixture : devices_on_disk {
+  /// Makes Ada's account the app's.
+  void remove_password() {
+    auto row = read_row(disk, keys::account(ada)).value();
+    auto account = *record::decode<record::account>(row);
+    account.password_hash = {};
+    effect what;
+    what.put(keys::account(ada), record::encode(account));
+    BOOST_REQUIRE(disk.write({&what, 1}).ok());
+    restart();
+  }
+
   /// Used last first; valid until the next question.
   std::vector<wire::device> list(session_id from) {
     return std::get<wire::devices>(ask(from, wire::list_devices{})).all;
@@ -291,6 +302,7 @@ BOOST_AUTO_TEST_CASE(a_device_that_was_online_all_the_time_was_used) {
 // -- external identity ----------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(whom_the_node_believes_gets_a_device_and_its_token) {
+  remove_password();
   wire::login by_jwt{"ada", {}, {}, {}, kind::web, "kiosk", "a.b.c"};
   auto from = connection();
   auto body = ask(from, by_jwt);
@@ -377,6 +389,7 @@ BOOST_AUTO_TEST_CASE(who_logs_in_again_before_the_answer_leaves_nobody_behind) {
 // -- JSON Web Tokens ------------------------------------------------------------------
 
 BOOST_AUTO_TEST_CASE(an_account_is_of_the_subject_that_came_first_as_its_issuer_spells_it) {
+  remove_password();
   auto comes_as = [this](const char* spelled) {
     subject = spelled;
     return code_of(ask(connection(), wire::login{"ada", {}, {}, {}, {}, {}, "a.b.c"}));
