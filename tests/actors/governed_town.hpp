@@ -52,7 +52,8 @@ struct governed_town : town {
     import("backend", device_id{1}, token, record::role::service);
     lines["backend"] = log_in("backend", token);
     does("backend", wire::rights_profile{"default", {"close_account"}});
-    rest();
+    for (int i = 0; i < 4; ++i) // New rights reach an open connection within 10 seconds.
+      rest();
   }
 
   void close_bob() {
