@@ -146,7 +146,7 @@ void http_call::log_in(std::function<void()> then) {
     links_ = {user_, *let_in};
     names_.find_in(arguments_);
     names_.add(asked_.field("parley-as").value_or(""));
-    resolve_names([this, then] { act_as_asked(then); });
+    resolve_names([this, then] { resolve_outsider([this, then] { act_as_asked(then); }); });
   });
 }
 
@@ -350,11 +350,12 @@ void http_call::refuse(const wire::error& why, const nlohmann::json& more) {
   refuse(http_status_of(why.code), why, more);
 }
 
-/// Who is not in a conversation does not learn whether there is one.
+/// Who is not in a conversation does not learn whether there is one. A `not_member` with a text of
+/// its own is about another user.
 void http_call::refuse(unsigned status, const wire::error& why, const nlohmann::json& more) {
   auto code = why.code == ec::not_member ? ec::unknown_conversation : why.code;
   refusal_ = code;
-  std::string_view text = code == why.code ? why.text : text_of(code);
+  std::string_view text = why.text == text_of(why.code) ? text_of(code) : why.text;
   if (code == ec::retry && text == text_of(code) && way().takes_idempotency_key())
     text = "outcome unknown: retry with the same Idempotency-Key";
   nlohmann::ordered_json body{{"type", "urn:parley:error:" + std::string{name_of(code)}},

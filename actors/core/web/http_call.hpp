@@ -194,6 +194,7 @@ private:
   void read_arguments();
   void name_request(std::string_view secret);
   void resolve_names(const std::function<void()>& then);
+  void resolve_outsider(const std::function<void()>& then);
   void act_as_asked(const std::function<void()>& then);
   void handle();
 

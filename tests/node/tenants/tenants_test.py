@@ -210,6 +210,27 @@ class Outsiders(OneNode):
         self.refused("unknown_user", self.sam.token, f"POST rooms/{self.room}/members",
                      {"members": [self.user_in(self.key).name]})
 
+    def test_the_id_that_added_an_outsider_changes_removes_and_bans_him(self) -> None:
+        member, ban = (f"rooms/{self.room}/{x}/{self.sam.id}" for x in ("members", "bans"))
+        self.add_sam()
+        self.does(self.north, f"PATCH {member}", {"role": "admin"})
+        self.assertEqual(self.members(self.north, self.room)[self.sam.name]["role"], "admin")
+        self.does(self.north, f"DELETE {member}")
+        self.assertEqual(list(self.members(self.north, self.room)), [self.ada.name])
+        self.add_sam()
+        self.does(self.north, f"PUT {ban}", {})
+        self.assertEqual(list(self.members(self.north, self.room)), [self.ada.name])
+        self.refused("banned", self.north, self.route, {"outsiders": [self.sam.id]})
+        self.does(self.north, f"DELETE {ban}")
+        self.add_sam()
+
+    def test_an_id_that_an_outsider_shares_with_a_member_means_the_member(self) -> None:
+        namesake = self.user_in(self.north, self.sam.id.removeprefix("id:"))
+        self.does(self.north, f"POST rooms/{self.room}/members", {"members": [namesake.id]})
+        self.add_sam()
+        self.does(self.north, f"DELETE rooms/{self.room}/members/{namesake.id}")
+        self.assertEqual(set(self.members(self.north, self.room)), {self.ada.name, self.sam.name})
+
     def test_a_roster_leaves_an_outsider_in_and_a_removed_one_stays_out(self) -> None:
         self.add_sam()
         self.does(self.north, f"PUT rooms/{self.room}",
