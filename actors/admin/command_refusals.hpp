@@ -21,6 +21,8 @@ inline std::string_view explain_refusal(const command_body& x, ec code) {
     return "the service has no key named as in --successor-of";
   if (succeeds && code == ec::forbidden)
     return "a successor needs the scopes users and act";
+  if (is_any<remove_key>(x) && code == ec::no_request)
+    return "the service has no key of this name";
   if (is_any<reset_password>(x) && code == ec::forbidden)
     return "this account belongs to the app, so only its backend or identity provider logs it in";
   if (is_any<show_usage>(x) && code == ec::not_found)

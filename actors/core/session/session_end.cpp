@@ -109,7 +109,10 @@ void session::tell_why(ec why, bool expected) {
   std::vector<std::string> addresses;
   if (why == ec::stopping || why == ec::too_many_connections)
     addresses = host_.other_client_addresses(user_);
-  auto error = wire::make_error(why);
+  auto error =
+    why == ec::retry && has_grant_ended()
+      ? wire::make_error(why, "the login has ended with its API key or JWT; log in again")
+      : wire::make_error(why);
   if (why == ec::too_many_connections && !addresses.empty())
     error.retry_after_ms = 0; // A client that was not online waits for it despite `elsewhere`.
   answer(0, wire::closing{error, {addresses.begin(), addresses.end()}});
