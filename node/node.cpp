@@ -282,6 +282,7 @@ void node::rule_web(const node_options& options) {
       auto own = dir_->incarnation.load();
       return own ? std::optional{own->request_key} : std::nullopt;
     };
+    rules->settings = [this] { return dir_->settings.get(); };
     rules->address = advertised_web(options, dir_->advertised);
     rules->nodes = [this] { return dir_->peers.client_addresses({}, 0, &node_info::web); };
     rules->healthy = [this] { return why_not_healthy(*dir_, *disk_).empty(); };

@@ -111,6 +111,8 @@ complaint check_policy(const wire::set_roster& x) {
       return {ec::malformed, *name + " is listed twice"};
     if (member.role > wire::room_role::admin)
       return {ec::malformed, "'role' must be member or admin: a managed room has no owner"};
+    if (member.role == wire::room_role::admin && !member.app_role.value_or("").empty())
+      return {ec::malformed, "a member has one role: give either 'role' or 'app_role'"};
     if (auto wrong = check_rights_name_if_any(member.app_role.value_or(""), "role");
         wrong != ec::none)
       return wrong;

@@ -3,6 +3,7 @@
 #include "actors/core/web/http_request.hpp"
 #include "actors/core/web/network.hpp"
 #include "actors/core/web/web_page.hpp"
+#include "schema/cluster_settings.hpp"
 
 #include <functional>
 #include <memory>
@@ -25,6 +26,9 @@ struct web_rules {
 
   /// Returns the secret that hides the names of requests; nothing while the node does not know it.
   std::function<std::optional<std::string>()> request_key = [] { return std::string{}; };
+
+  /// Returns the newest settings that the node knows, or null.
+  std::function<settings_ptr()> settings = [] { return settings_ptr{}; };
 
   std::function<bool()> healthy{};        ///< For who watches the node.
   std::function<bool()> ready{};          ///< For who sends it clients.

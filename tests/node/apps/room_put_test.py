@@ -143,14 +143,42 @@ class Members(Rooms):
         self.put(0, title="t", members=members)
         self.assert_roles(ada="admin", dan="member")
 
+    def test_a_repeat_that_only_creates_finishes_a_refused_creation(self):
+        route = f"PUT {self.path}"
+        body = {"title": "t",
+                "members": [{"user": self.ada.id, "role": "admin"}, f"id:{random_word()}"]}
+        self.refused("unknown_user", self.key, route, body, If_None_Match="*")
+        self.dan = self.device_of(self.key, body["members"][1])
+        self.does(self.key, route, body, 201, If_None_Match="*")
+        self.assert_roles(ada="admin", dan="member")
+        self.put(200, members=[], exact_members=True)
+        self.refused("conflict", self.key, route, body | {"exact_members": True}, If_None_Match="*")
+        self.assert_roles()
+
+    def test_a_wrong_role_creates_nothing(self):
+        body = {"title": "t", "type": self.room_type(guest=[]), "unless_blocked": True}
+        guest = {"user": self.ada.id, "app_role": "guest"}
+        for wrong in {"app_role": "gust"}, {"app_role": "guest", "role": "admin"}:
+            self.refused("malformed", self.key, f"PUT {self.path}",
+                         body | {"members": [guest, {"user": self.bob.id} | wrong]})
+            self.refused("unknown_conversation", self.key, f"GET {self.path}")
+        self.put(201, **body, members=[guest])
+        self.put(200, title="t", members=[guest | {"user": self.bob.id}])
+        self.assert_roles(ada="guest", bob="guest")
+
+    def test_a_change_of_somebody_who_is_no_member_names_that_user(self):
+        self.put(201, title="t")
+        said = self.ask(self.key, f"PATCH {self.path}/members/{self.ada.id}", {"role": "admin"})
+        self.assertEqual((said.status, said.json["title"]), (404, f"{self.ada.id}: not a member"))
+
     def test_a_list_that_is_not_exact_takes_2000_members(self):
         backend = self.stream(self.key, "quiet_login")
         for start in range(0, 2000, 50):
             backend.frames.clear()
             backend.ask_all(*({"put_user": {"id": f"m{start + x}"}} for x in range(50)))
         members = [f"id:m{x}" for x in range(2000)]
-        for status in 201, 200:
-            self.assertEqual(self.put(status, title="t", members=members)["members"], 2000)
+        for _ in "created", "repeated":  # A busy node makes the client retry, so either may be 200.
+            self.assertEqual(self.put(0, title="t", members=members)["members"], 2000)
 
 
 if __name__ == "__main__":

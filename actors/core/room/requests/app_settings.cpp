@@ -47,14 +47,6 @@ void refuse_data(const waiting_request& x, room_log& log, size_t most) {
   log.refuse(x, over(most, "bytes in 'data'"));
 }
 
-complaint check_app_role(const room_type* type, std::string_view role) {
-  if (std::ranges::count(role_names, role) != 0)
-    return {ec::malformed, "'" + std::string{role} + "' is a built-in role: give it as 'role'"};
-  if (role.empty() || (type != nullptr && find_named(type->roles, role) != nullptr))
-    return ec::none;
-  return {ec::malformed, "the room's type has no role '" + std::string{role} + "'"};
-}
-
 void change_app_setting(room_state& room, room_log& log, const waiting_request& x,
                         const wire::change_room& body) {
   if (!room.is_managed_by(*x.from))

@@ -19,7 +19,4 @@ void change_app_setting(room_state& room, room_log& log, const waiting_request& 
 void change_member_data(room_state& room, room_log& log, const waiting_request& x,
                         const wire::change_members& body);
 
-/// Returns why a member cannot get this role in a room of that type, which may be null.
-complaint check_app_role(const room_type* type, std::string_view role);
-
 } // namespace parley::core

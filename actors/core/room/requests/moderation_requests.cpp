@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/moderation_requests.hpp"
 
+#include "actors/core/access/app_role.hpp"
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/room/jobs/wipes.hpp"
 #include "actors/core/room/members/membership.hpp"

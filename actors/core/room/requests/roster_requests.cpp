@@ -1,5 +1,6 @@
 #include "actors/core/room/requests/roster_requests.hpp"
 
+#include "actors/core/access/app_role.hpp"
 #include "actors/core/access/forbidden.hpp"
 #include "actors/core/base/page.hpp"
 #include "actors/core/room/members/membership.hpp"

@@ -1,6 +1,5 @@
 #include "actors/core/web/api/change_steps.hpp"
 
-#include "actors/core/session/request_check.hpp"
 #include "actors/core/web/http_call.hpp"
 #include "schema/codec.hpp"
 #include "schema/json/json.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/core/base/complaint.hpp"
+#include "actors/core/session/request_check.hpp"
 #include "schema/wire.hpp"
 
 #include <nlohmann/json.hpp>

@@ -1,5 +1,6 @@
 #include "actors/core/web/api/room_put.hpp"
 
+#include "actors/core/access/app_role.hpp"
 #include "actors/core/web/api/change_steps.hpp"
 #include "actors/core/web/http_call.hpp"
 #include "schema/app_ids.hpp"
@@ -94,6 +95,19 @@ std::vector<change_step> changes_of(http_call& x, const member_list& members, co
   return result;
 }
 
+/// The room checks the roles too, but only once it exists, and then it may have members without
+/// them. `body` has passed check_steps().
+complaint check_roles_of_new_room(const settings_ptr& settings, const json& body,
+                                  const member_list& members) {
+  auto name = body.value("type", app_of(settings).room_type);
+  auto type = settings ? find_named(settings->rights.room_types, name) : nullptr;
+  for (auto& entry : members.entries)
+    if (auto role = entry.value("app_role", json{}); role.is_string())
+      if (auto wrong = check_app_role(type, role.get<std::string>()); wrong != ec::none)
+        return wrong;
+  return ec::none;
+}
+
 void show_room(http_call& x, unsigned status) {
   x.ask("get_room", {{"room", x.arguments()["room"]}},
         [&x, status](const wire::server_body& room) { x.reply_as(status, room); });
@@ -125,6 +139,42 @@ void update_room(http_call& x, member_list members, unsigned status) {
   x.try_to("get_room", {{"room", x.arguments()["room"]}}, take);
 }
 
+void refuse_existing_room(http_call& x) {
+  x.refuse(precondition_failed, wire::make_error(ec::conflict, "the room exists"),
+           {{"room", x.arguments()["room"]}});
+}
+
+/// An earlier request may have created the room, and then failed to add its members. Such a room
+/// has the same title, no members, and no record behind its creation.
+void finish_creation(http_call& x, const member_list& members) {
+  auto room = x.arguments()["room"];
+  x.ask("get_room", {{"room", room}}, [&x, members, room](const wire::server_body& said) {
+    auto& found = std::get<wire::room>(said);
+    if (found.members != 0 || x.arguments()["title"] != found.title)
+      return refuse_existing_room(x);
+    json add_nobody{{"room", room}, {"members", json::array()}, {"add_only", true}};
+    x.ask("set_roster", add_nobody, [&x, members](const wire::server_body& head) {
+      std::get<wire::change>(head).seq == 1 ? update_room(x, members, 201)
+                                            : refuse_existing_room(x);
+    });
+  });
+}
+
+void create_or_update(http_call& x, const change_step& creation, const member_list& members,
+                      bool only_creates) {
+  auto go_on = [&x, members, only_creates](const wire::server_body& said) {
+    if (!std::get<wire::change>(said).repeated)
+      update_room(x, members.fits_creation() ? member_list{} : members, 201);
+    else if (!only_creates)
+      update_room(x, members, 200);
+    else if (members.fits_creation() || members.entries.empty())
+      refuse_existing_room(x);
+    else
+      finish_creation(x, members);
+  };
+  x.ask(creation.member, creation.fields, go_on);
+}
+
 } // namespace
 
 void put_room(http_call& x) {
@@ -143,17 +193,18 @@ void put_room(http_call& x) {
     return;
   if (!may_create)
     return update_room(x, std::move(members), 200);
-  auto go_on = [&x, members, only_creates = condition.has_value()](const wire::server_body& said) {
-    auto& made = std::get<wire::change>(said);
-    if (!made.repeated)
-      update_room(x, members.fits_creation() ? member_list{} : members, 201);
+  auto wrong = check_roles_of_new_room(x.rules().settings(), body, members);
+  if (wrong == ec::none)
+    return create_or_update(x, creation, members, condition.has_value());
+  auto if_it_exists = [&x, members, wrong, only_creates = condition.has_value()](auto& said) {
+    if (auto refused = std::get_if<wire::error>(&said))
+      refused->code == ec::unknown_conversation ? refuse_whole(x, wrong) : x.refuse(*refused);
     else if (only_creates)
-      x.refuse(precondition_failed, wire::make_error(ec::conflict, "the room exists"),
-               {{"room", x.arguments()["room"]}});
-    else
-      update_room(x, members, 200);
+      refuse_existing_room(x);
+    else // It may have another type.
+      change_room(x, members, said, 200);
   };
-  x.ask(creation.member, creation.fields, go_on);
+  x.try_to("get_room", {{"room", body["room"]}}, if_it_exists);
 }
 
 } // namespace parley::core
