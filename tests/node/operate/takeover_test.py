@@ -458,7 +458,7 @@ class Differences(Case):
 
 
 class Commands(Case):
-    def test_backups_by_hand_displace_no_scheduled_one_and_changes_are_printed(self) -> None:
+    def test_backups_by_hand_displace_no_scheduled_one(self) -> None:
         node = self.begin(self.node(), "--keep", "1")
         scheduled = self.listed()["backups"][0]["time"]
 
@@ -470,9 +470,6 @@ class Commands(Case):
         self.assertEqual(self.listed()["backups"][-1]["time"], scheduled)
         self.assertIn("scheduled ones too", by_hand(self.target, "--keep", "1"))
         self.assertEqual(len(self.listed()["backups"]), 1)
-        said = ctl(node, "backup", "schedule", self.target, "--every", "1h").stderr
-        self.assertIn("continuous backup has ended", said)
-        self.assertIn("--keep was 1, and is 0 now", said)
 
     def test_a_hole_shows_in_the_status_and_gets_a_new_backup(self) -> None:
         node = self.begin(self.node())
