@@ -472,7 +472,8 @@ export const de: Partial<Texts> = {
   error_not_member: "Du bist nicht mehr in diesem Raum.",
   error_not_set_up: "Richte zuerst die Verschlüsselung auf diesem Gerät ein.",
   error_offline: "Der Server ist nicht erreichbar. Prüfe deine Verbindung und versuche es erneut.",
-  error_other_owner: "Ein anderes Konto hat schon deinen Namen. Bitte den Betreiber dieses Servers, es dir zu übergeben.",
+  error_other_owner:
+    "Ein anderes Konto hat schon deinen Namen. Bitte den Betreiber dieses Servers, es dir zu übergeben.",
   error_overloaded: "Der Server ist ausgelastet. Warte einen Moment.",
   error_part_missing: "Dieser Teil des Chats konnte nicht geladen werden. Prüfe deine Verbindung und lade die Seite "
     + "neu.",

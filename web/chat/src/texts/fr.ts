@@ -470,7 +470,8 @@ export const fr: Partial<Texts> = {
   error_not_member: "Vous n’êtes plus dans ce salon.",
   error_not_set_up: "Configurez d’abord le chiffrement sur cet appareil.",
   error_offline: "Le serveur est injoignable. Vérifiez votre connexion et réessayez.",
-  error_other_owner: "Un autre compte porte déjà votre nom. Demandez à l’opérateur de ce serveur de vous le transférer.",
+  error_other_owner:
+    "Un autre compte porte déjà votre nom. Demandez à l’opérateur de ce serveur de vous le transférer.",
   error_overloaded: "Le serveur est occupé. Patientez un instant.",
   error_part_missing: "Cette partie n’a pas pu être chargée. Vérifiez votre connexion et rechargez la page.",
   error_poll_ended: "Ce sondage est clos.",
