@@ -186,6 +186,7 @@ class Erasure(OwnNode):
         self.refused("unknown_user", desk, f"GET users/{bob.id}/erasure")
         self.refused("unknown_user", self.tenant(), f"GET users/@{ada.name}/erasure")
         self.assertEqual(self.ask(self.key, f"GET tenants/{desk.tenant}").status, 404)
+        self.does(self.key, f"PUT tenants/{desk.tenant}", {})
         self.user_in(desk, word)
         self.refused("not_found", desk, f"GET users/{ada.id}/erasure")
 
