@@ -171,9 +171,6 @@ export const answerTimeout = 1000;
 export const requestTimeout = 30_000;
 /** A suspended tab stays fenced for this many changes of the leader. */
 export const keptTerms = 1000;
-
-/** The ticket keys whose links `download` still renews. A login by JWT may get a new one each hour. */
-export const keptTickets = 24;
 export const maxCachedMessages = 200;
 /** The cache reads so many records of a conversation at first. */
 export const cachedPage = 50;

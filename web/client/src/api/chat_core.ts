@@ -9,7 +9,7 @@ import { download } from "../files/download.js";
 import { fileOf, type MediaOptions, type MediaSource } from "../files/media.js";
 import type { NamedBlob } from "../files/source.js";
 import { upload, type UploadOptions } from "../files/upload.js";
-import { keptTickets, listPatience, logoutTimeout } from "../limits.js";
+import { listPatience, logoutTimeout } from "../limits.js";
 import { FallbackStore } from "../store/fallback.js";
 import { indexedDb } from "../store/indexed_db.js";
 import { memory } from "../store/memory.js";
@@ -37,6 +37,9 @@ import { Outbox } from "./outbox.js";
 import { Permissions } from "./permissions.js";
 import { Profiles } from "./profiles.js";
 import { Uploads } from "./uploads.js";
+
+/** The ticket keys whose links `download` still renews. A login by JWT may get a new one each hour. */
+const keptTickets = 24;
 
 interface Events {
   state: State;
