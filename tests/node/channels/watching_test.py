@@ -125,9 +125,10 @@ class Reading(SharedNode):
                              ["found"]["messages"], [])
         self.assertIn("room", watch.stream.ask("get_room", room=room))
         self.lacks("see_members", self.bob.token, f"GET rooms/{room}/members")
-        seen, by_member = watch.all_received(), json.dumps(self.history(self.ada.token, room))
+        seen = watch.all_received()
+        logged = json.dumps(self.does(self.key, f"GET rooms/{room}/log"))
         for user in cyd, dan:
-            self.assertIn(user.name, by_member)
+            self.assertIn(user.name, logged)
             self.assertNotIn(user.name, seen)
             self.assertNotIn(self.id_of(user), seen)
 
