@@ -164,6 +164,7 @@ class OfUsers(Updates):
                                   ({"words": {}}, "New message")):
                 write(fields)
                 self.assertEqual(text(), shown, fields)
+            self.advance(3600)  # A device may set ten push tokens in an hour.
 
 
 class OfBackends(Updates):

@@ -22,7 +22,7 @@ import { openSocket } from "../src/wire/node_socket.js";
 import { everyRequest, password } from "./support/every_request.js";
 
 const start = () => new Node(["--search", "--search-prefixes", "--notices", "--user-rate", "0",
-  "--sealed", "--advertise-web", "none"]).start();
+  "--sealed", "--advertise-web", "http://127.0.0.1:1"]).start();
 const [node, twin] = await Promise.all([start(), start()]);
 
 /** Hides secrets and times, and drops the fields that only JSON has. */
