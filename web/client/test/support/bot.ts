@@ -81,14 +81,20 @@ export class Bot {
     chat.on("store_failed", () => this.#faults.push("the store failed"));
   }
 
-  /** Resolves when the messages are in the store, from where the library promises to deliver them. */
-  async send({ conversation, peer }: Target, texts: string[]): Promise<void> {
+  /**
+   * Resolves when the messages are in the store, from where the library promises to deliver them.
+   * Returns false if the device knows that it was revoked, and so takes none.
+   */
+  async send({ conversation, peer }: Target, texts: string[]): Promise<boolean> {
+    if (this.chat.outbox.refusal?.code === "revoked")
+      return false;
     for (const text of texts) {
       ++this.#unanswered;
       (peer ? this.chat.with(peer) : this.chat.conversation(conversation)).send(text)
         .then(() => --this.#unanswered, (error: Error) => this.#faults.push(`${text}: ${error.message}`));
     }
     await this.chat.store.read("size");
+    return true;
   }
 
   read(conversation: string): void {

@@ -83,8 +83,9 @@ export class Trial {
 
   async #send(player: Player, target = anyOf(this.#targets(player))): Promise<void> {
     const texts = Array.from({ length: anyOf([1, 1, 3]) }, () => `text ${++this.#counts.messages!}`);
-    this.#written.push(...texts.map(text => ({ sender: player.user.name, conversation: target.conversation, text })));
-    await player.run("any", (bot, x) => bot.send(x.target, x.texts), { target, texts });
+    const [accepted] = await player.run("any", (bot, x) => bot.send(x.target, x.texts), { target, texts });
+    if (accepted)
+      this.#written.push(...texts.map(text => ({ sender: player.user.name, conversation: target.conversation, text })));
   }
 
   async #play(player: Player): Promise<void> {
