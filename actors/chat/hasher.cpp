@@ -44,7 +44,8 @@ std::optional<hash_parts> parts_of(const std::string& hash) {
   unsigned kib = 0;
   unsigned passes = 0;
   int end = 0;
-  if (std::sscanf(hash.c_str(), "$argon2id$v=19$m=%u,t=%u,p=1$%n", &kib, &passes, &end) != 2
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): nine digits cannot overflow.
+  if (std::sscanf(hash.c_str(), "$argon2id$v=19$m=%9u,t=%9u,p=1$%n", &kib, &passes, &end) != 2
       || end == 0)
     return std::nullopt;
   auto rest = std::string_view{hash}.substr(static_cast<size_t>(end));
