@@ -14,6 +14,7 @@
 #include "actors/storage/purger.hpp"
 #include "actors/webhooks/dispatcher.hpp"
 #include "actors/webhooks/http_client.hpp"
+#include "actors/webhooks/http_client_transfer.hpp"
 #include "actors/webhooks/screener.hpp"
 #include "node/backup/cluster_backups.hpp"
 #include "node/dev/captures.hpp"
