@@ -133,7 +133,8 @@ BOOST_AUTO_TEST_CASE(a_client_refuses_whom_it_does_not_trust) {
   auto other = files.path() / "other";
   std::ofstream{other} << core::make_trial_certificate({"127.0.0.1"}).certificate;
   BOOST_TEST(parley({"--tls-ca", other}).first != 0);
-  for (auto none : {std::string{}, (files.path() / "none").string()}) { // Not plain text then.
+  for (const auto& none :
+       {std::string{}, (files.path() / "none").string()}) { // Not plain text then.
     auto refused = parley({"--tls-ca", none});
     BOOST_TEST(refused.first == 2);
     BOOST_TEST(refused.second.find("File does not exist: " + none) != std::string::npos);
